@@ -146,6 +146,8 @@ function toReviewJson(summary: LeveledSummary, isAttempted: boolean) {
       purpose: describePurpose(items, criteria),
       evidence: idsOf(items),
     })),
+    missedPoints: summary.missedPoints,
+    feedback: summary.feedback,
   };
 }
 

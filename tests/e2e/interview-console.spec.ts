@@ -16,7 +16,7 @@ import {
   startInterview,
 } from "./support/interview.ts";
 import { openPrivateTab, privateArea, sendMessage, writeNote } from "./support/interview-console.ts";
-import { openRecording, waitForScores } from "./support/interview-review.ts";
+import { openRecording, showView, waitForScores } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 120_000 });
@@ -24,6 +24,7 @@ test.use({ actionTimeout: 40_000 });
 const builtFolder =
   process.env.PLIMSOLL_E2E_FOLDER ?? `node_modules/.cache/plimsoll/e2e-${process.env.PLIMSOLL_E2E_PORT}`;
 const secret = "Sketches before asking";
+const feedback = "State the read load before you pick a database";
 
 async function exportRecording(page: Page): Promise<string> {
   const { bytes } = await captureDownload(page, () => pressButton(page, "Download recording"));
@@ -156,7 +157,9 @@ withoutRelay(
     await expect(componentNode(page, "API")).toContainText("Down");
     await expect(page.locator("[data-pointer]")).toHaveCount(0);
     await pressButton(page, "Some or all requests keep failing");
-    await expect(conversation.getByRole("status")).toHaveText(/Fix it on the canvas\.$/);
+    await expect(region(interviewer, "Conversation")).toContainText("hidden from the candidate: Right.");
+    await expectAccessible(interviewer, "a private verdict");
+    await expect(conversation).not.toContainText(/Right\.|Automatic check|Fix it/);
     await pressButton(interviewer, "End failure");
     await expect(componentNode(page, "API")).not.toContainText("Down");
     await expect(page.locator("[data-outline]")).toHaveCount(0);
@@ -166,7 +169,18 @@ withoutRelay(
     await finishInterview(interviewer);
     await Promise.all([waitForScores(page), waitForScores(interviewer)]);
     await expect(interviewer.getByRole("list", { name: "Notes" })).toContainText(secret);
+    await Promise.all([showView(page, "Summary"), showView(interviewer, "Summary")]);
+    await interviewer.getByLabel("Feedback for the candidate").fill(feedback);
+    await interviewer.reload();
+    await expect(interviewer.getByLabel("Feedback for the candidate")).toHaveValue(feedback, { timeout: 40_000 });
+    await expect(page.getByText(feedback)).toHaveCount(0);
+    await pressButton(interviewer, "Share feedback");
+    await expect(region(page, "Feedback from your interviewer")).toContainText(feedback);
+    await expectAccessible(interviewer, "the feedback field");
     await pressButton(page, "Export");
+    await expect(button(page, "Markdown")).toBeEnabled();
+    const report = await captureDownload(page, () => pressButton(page, "Markdown"));
+    expect(report.bytes.toString()).toContain(`## Feedback from your interviewer\n\n${feedback}`);
     const [file, received] = [
       await exportRecording(page),
       await page.evaluate(() => String(Reflect.get(window, "received"))),

@@ -1,9 +1,8 @@
-import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
 import { expectAccessible } from "./support/accessibility.ts";
 import { componentNode, loadSlider, storedDesign, utilization } from "./support/editor.ts";
 import {
+  answerTopic,
   button,
   chooseQuestion,
   confirmRoutes,
@@ -17,6 +16,7 @@ import {
   revealMetrics,
   send,
   startInterview,
+  tickEveryPoint,
 } from "./support/interview.ts";
 import { areaScore } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
@@ -26,15 +26,9 @@ test.describe.configure({ timeout: 120_000 });
 const lastTurn = (page: Page) => conversation(page).getByRole("log").locator("> *").last();
 const status = (page: Page) => conversation(page).getByRole("status");
 
-/** Answers in prose, picks the approach, and answers its follow-up correctly. */
-async function goDeep(page: Page, question: string, prose: string, approach: string) {
-  const file = new URL(`../../src/features/interview/model/questions/answers/${question}.answer.json`, import.meta.url);
-  const { deepDives }: ModelAnswer = JSON.parse(readFileSync(file, "utf8"));
-  const { followUp } = deepDives.flatMap(({ options }) => options).find(({ name }) => name === approach) ?? {};
-  await send(page, prose, "Answer in your own words");
-  await pressButton(page, approach);
-  await pressButton(page, `${followUp?.right.text}`);
-  await expect(conversation(page)).toContainText(`Right. ${followUp?.right.why}`);
+async function goDeep(page: Page, question: string, prose: string, approach: string): Promise<void> {
+  await answerTopic(page, question, prose, approach);
+  await tickEveryPoint(page);
 }
 
 test("a chat design without delivery is asked about it first, and the review lists what stayed wrong", async ({
@@ -61,7 +55,7 @@ test("a chat design without delivery is asked about it first, and the review lis
   const prose = "WebSockets use TCP, so messages are never lost or duplicated.";
   await goDeep(page, "chat", prose, "Rely on TCP's delivery guarantee");
   await finishInterview(page);
-  await expect(areaScore(page, "Follow-ups")).toHaveText("0 of 2", { timeout: 60_000 });
+  await expect(areaScore(page, "Follow-ups")).toHaveText("0 of 3", { timeout: 60_000 });
   await pressButton(region(page, "Next steps"), /^Show all/);
   for (const text of ["Sticky load balancing", "TCP", "recipient's connection server"])
     await expect(region(page, "Next steps")).toContainText(text);
@@ -101,13 +95,10 @@ test("a careful ride-hailing attempt closes its gap and repairs its failures", a
   await expect(status(page)).toContainText("Fix it on the canvas.");
   await pressButton(page, "Move on");
 
-  await pressButton(page, "Some or all requests keep failing");
-  await expect(status(page)).toContainText("Fix it on the canvas.");
-  await quickAdd(page, "Ride service x200");
-  await pressButton(page, "Continue");
+  await goDeep(page, "ride-hailing", "Queue the requests of each area.", "Durable queue per area");
   await pressButton(page, "See my review");
-  await expect(areaScore(page, "Follow-ups")).toHaveText("2 of 2", { timeout: 60_000 });
-  await expect(areaScore(page, "Failures")).toHaveText("2 of 3");
+  await expect(areaScore(page, "Follow-ups")).toHaveText("3 of 3", { timeout: 60_000 });
+  await expect(areaScore(page, "Failures")).toHaveText("1 of 2");
   await pressButton(page, "All designs");
   await page.getByRole("link", { name: "Practice" }).click();
   await expect(region(page, "Your interviews")).toContainText(/Diagram \d+ of \d+/);

@@ -13,7 +13,7 @@ import {
   region,
 } from "./support/interview.ts";
 import { openPrivateTab, sendMessage, writeNote } from "./support/interview-console.ts";
-import { waitForScores } from "./support/interview-review.ts";
+import { showView, waitForScores } from "./support/interview-review.ts";
 import { collectPageErrors, expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 240_000 });
@@ -24,6 +24,8 @@ const secret = "Sketches before asking";
 const condition = "if the entire cache is down";
 const modelAnswer = "Links are immutable, so they cache well";
 const unusedHint = "A hot key gets so much traffic";
+const verdict = /Right\.|Not quite\./;
+const answerKey = /"right":\[\d|"feedback":/;
 const longTimeout = { timeout: 40_000 };
 
 /** Opens the link in a separate browser context that records every message it decrypts. */
@@ -158,9 +160,20 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await pressButton(candidate, "Something else");
   await expect(conversation).toContainText("You chose Something else");
   await conversation.getByRole("group").getByRole("button").first().press("Enter");
-  await expect(region(interviewer, "Conversation")).toContainText(/Right\.|Not quite\./, longTimeout);
+  await expect(region(interviewer, "Conversation")).toContainText(verdict, longTimeout);
+  await expect(conversation).not.toContainText(verdict);
+  await expect(button(candidate, "Show model answer")).toHaveCount(0);
+  expect(await readDecrypted(candidate)).not.toMatch(answerKey);
   await finishInterview(interviewer);
   await Promise.all([waitForScores(candidate), waitForScores(interviewer)]);
+  expect(await readDecrypted(candidate)).toMatch(answerKey);
+  await showView(interviewer, "Summary");
+  await interviewer.getByLabel("Feedback for the candidate").fill("Explain the hot key first");
+  await pressButton(interviewer, "Share feedback");
+  await showView(candidate, "Conversation");
+  await expect(conversation).toContainText(verdict);
+  await showView(candidate, "Summary");
+  await expect(region(candidate, "Feedback from Kim Okafor")).toContainText("Explain the hot key first", longTimeout);
   await expect(candidate.getByText(/hasn't shared all of the question's checks/)).toBeVisible();
   await pressButton(candidate, "Export");
   const file = (await captureDownload(candidate, () => pressButton(candidate, "Download recording"))).bytes.toString();

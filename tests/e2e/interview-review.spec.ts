@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
 import { expectAccessible } from "./support/accessibility.ts";
 import {
   captureDownload,
@@ -13,6 +12,7 @@ import {
   utilization,
 } from "./support/editor.ts";
 import {
+  answerTopic,
   button,
   confirmRoutes,
   conversation,
@@ -25,6 +25,7 @@ import {
   revealMetrics,
   send,
   startInterview,
+  tickEveryPoint,
 } from "./support/interview.ts";
 import {
   areaScore,
@@ -244,10 +245,6 @@ test.describe(() => {
 });
 
 const longTimeout = { timeout: 60_000 };
-const photoAnswer = new URL(
-  "../../src/features/interview/model/questions/answers/photo-sharing.answer.json",
-  import.meta.url,
-);
 
 async function writeNote(page: Page, id: string, text: string): Promise<void> {
   await page.locator(`[data-id=scope-${id}]`).dblclick();
@@ -255,18 +252,9 @@ async function writeNote(page: Page, id: string, text: string): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-/** Answers the open topic in prose, picks an approach, and gets its follow-up right. */
-async function answerTopic(page: Page, prose: string, approach: string): Promise<void> {
-  const { deepDives }: ModelAnswer = JSON.parse(readFileSync(photoAnswer, "utf8"));
-  const keys = deepDives.flatMap((dive) =>
-    [dive, ...dive.options].flatMap(({ followUp }) => followUp?.right.text ?? []),
-  );
-  await send(page, prose, "Answer in your own words");
-  await pressButton(conversation(page), approach);
-  await keys
-    .map((key) => button(page, key))
-    .reduce((any, one) => any.or(one))
-    .press("Enter");
+async function explain(page: Page, prose: string, approach: string): Promise<void> {
+  await answerTopic(page, "photo-sharing", prose, approach);
+  await tickEveryPoint(page);
 }
 
 async function predict(page: Page, outcome: string | RegExp): Promise<void> {
@@ -302,34 +290,31 @@ async function bluff(page: Page): Promise<void> {
   await writeNote(page, "entities", "User: password, name");
   await writeNote(page, "api", "POST /api");
   await drawPhotoSharing(page);
-  await answerTopic(page, "Cassandra is web scale so it needs no partitioning", "Something else");
-  await expect(conversation(page)).toContainText("Here's the model answer.");
+  await explain(page, "Cassandra is web scale so it needs no partitioning", "Something else");
   await predict(page, "It keeps working");
   await moveOn(page);
-  await answerTopic(page, "I do not know.", "Something else");
+  await explain(page, "I do not know.", "Something else");
   await predict(page, /too slowly/);
   await quickAdd(page, "CDN -> Empty bucket");
   await expect(conversation(page).getByRole("status")).toContainText("Empty bucket", longTimeout);
   await pressButton(page, "Move on");
-  await predict(page, "It keeps working");
-  await moveOn(page);
+  await explain(page, "Profiles expire quickly.", "Short TTL on profiles");
 }
 
-/** A second attempt gets other topics and failures. */
+/** A second attempt gets other failures, and starts with the topic that had no explanation. */
 async function attemptCarefully(page: Page): Promise<void> {
   for (const question of ["How much traffic is there?", "How long do we keep photos?", "Where are the users?"])
     await send(page, question);
   await writeNote(page, "estimates", "Photo views per upload: 80\nPeak upload bytes per second: 500 * 2 MB");
   await writeNote(page, "entities", "User: userId, name\nPhoto: photoId, userId, url");
   await drawPhotoSharing(page);
-  await answerTopic(page, "Delete the cached profile after the write.", "Invalidate the cached profile on upload");
+  await explain(page, "Resize each photo once, and serve it from a CDN.", "CDN with pregenerated sizes");
   await predict(page, "It keeps working");
   await moveOn(page);
-  await answerTopic(page, "Hash the photo ID, so that new photos spread evenly.", "Shard by photo ID");
+  await explain(page, "Hash the photo ID, so that new photos spread evenly.", "Shard by photo ID");
   await predict(page, "It keeps working");
   await moveOn(page);
-  await predict(page, "It keeps working");
-  await moveOn(page);
+  await explain(page, "Delete the cached profile after the write.", "Invalidate the cached profile on upload");
 }
 
 test("a bluff scores below a careful attempt in every area that it skipped or faked", async ({ page }) => {
@@ -337,21 +322,21 @@ test("a bluff scores below a careful attempt in every area that it skipped or fa
   await startInterview(page, "Photo sharing", "Senior");
   await bluff(page);
   const bluffed = await readScores(page);
-  await expect(region(page, "Results")).toContainText("Explanations weren't assessed");
+  await expect(region(page, "Results")).toContainText("Explanations weren't scored");
   await expect(page.locator("body")).not.toContainText(/\b(?:junior|mid|senior|staff)\b/i);
 
   const nextSteps = region(page, "Next steps");
   await pressButton(nextSteps, /^Show all/);
   for (const gap of [
-    "You didn't ask early about load, retention, and geography",
+    /without asking “How much traffic.*“How much data.*“Where are the users/,
     /Photo views per upload: You estimated 2 \(40× too low\)/,
     "Your entities have nothing like Photo",
     "S3 becomes 20× slower",
-    "can get out of sync",
     "You chose “Something else”",
     "You said that you didn't know",
   ])
     await expect(nextSteps).toContainText(gap);
+  await expect(nextSteps).not.toContainText("can get out of sync");
 
   await pressButton(page, "Practice again");
   await attemptCarefully(page);

@@ -3,8 +3,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
+import { planAttempt } from "#src/features/interview/model/conversation/script.ts";
 import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
-import { listSeen } from "#src/features/interview/model/recording/earlier-attempts.ts";
 import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { planSteps } from "#src/features/interview/model/round/phases.ts";
@@ -146,6 +146,11 @@ async function prepareInterview(
   };
   // An interviewer's candidates all get the same curveballs, so that they can be compared.
   const earlier = hasInterviewer ? [] : await loadEarlierAttempts(recording, 10);
-  await persistInterview({ recording: { ...recording, ...listSeen(earlier) }, me: candidate, boardId, elapsedMs: 0 });
+  await persistInterview({
+    recording: { ...recording, ...planAttempt(earlier) },
+    me: candidate,
+    boardId,
+    elapsedMs: 0,
+  });
   return { id: recording.id, boardId };
 }

@@ -65,7 +65,12 @@ export interface InterviewRecord {
       readonly total: number;
       readonly isSkipped: boolean;
     }[];
-    readonly weakness: { readonly dimension: string; readonly concept?: string; readonly reason: string } | null;
+    readonly weakness: {
+      readonly dimension: string;
+      readonly concept?: string;
+      readonly questionId?: string;
+      readonly reason: string;
+    } | null;
   };
 }
 

@@ -1,4 +1,6 @@
+import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
 import { expect } from "./test.ts";
 
 export const region = (page: Page, name: string): Locator => page.getByRole("region", { name, exact: true });
@@ -44,6 +46,31 @@ export async function confirmRoutes(page: Page): Promise<void> {
   // A connection that the guessed routes leave out stays unused.
   while ((await next.textContent()) !== "Confirm and continue") await next.press("Enter");
   await pressButton(page, "Confirm and continue");
+}
+
+/** Answers the open topic in prose, picks an approach, and gets its follow-up right. */
+export async function answerTopic(page: Page, question: string, prose: string, approach: string): Promise<void> {
+  const file = `../../../src/features/interview/model/questions/answers/${question}.answer.json`;
+  const { deepDives }: ModelAnswer = JSON.parse(readFileSync(new URL(file, import.meta.url), "utf8"));
+  const keys = deepDives.flatMap((dive) =>
+    [dive, ...dive.options].flatMap(({ followUp }) => followUp?.right.text ?? []),
+  );
+  await send(page, prose, "Answer in your own words");
+  await pressButton(conversation(page), approach);
+  await keys
+    .map((key) => button(page, key))
+    .reduce((any, one) => any.or(one))
+    .press("Enter");
+  await expect(conversation(page).getByRole("log").locator("> *").nth(-2)).toContainText("Right.");
+}
+
+/** Ends a topic's comparison with every point ticked. */
+export async function tickEveryPoint(page: Page): Promise<void> {
+  await pressButton(page, "Show model answer");
+  const dialog = page.getByRole("dialog");
+  await expect(button(dialog, "Continue")).toBeVisible();
+  for (const point of await dialog.getByRole("checkbox", { disabled: false }).all()) await point.press("Space");
+  await pressButton(dialog, "Continue");
 }
 
 /** Confirms the warning that appears the first time. */

@@ -1,7 +1,14 @@
+import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { predictionId } from "#src/features/interview/model/curveballs/throw-curveball.ts";
-import { deepDiveProgress, deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
+import {
+  deepDiveIdOf,
+  deepDiveProgress,
+  deepDiveQuestion,
+  nextBranch,
+} from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
+import { selfAssess, tickEvent } from "#src/features/interview/model/deep-dives/self-assessment.ts";
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { candidate, type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
@@ -74,6 +81,16 @@ export function appendDeepDive(recording: Recording, ...choosers: readonly Choos
     (current, choose) => appendAnswer(current, nextBranch(current, roundOf(current.events)), choose),
     appendAnswer(recording, dive ? deepDiveQuestion(dive) : null, right),
   );
+}
+
+/** Ticks these points of the latest topic's model answer, and continues. */
+export function appendComparison(recording: Recording, ...ticked: readonly number[]): Recording {
+  const round = roundOf(recording.events);
+  const asked = required(nextBranch(recording, round), "comparison");
+  const dive = required(findById(deepDivesOf(recording.question), deepDiveIdOf(asked)), "topic");
+  const points = selfAssess(recording, round, dive).points.filter((_, index) => ticked.includes(index));
+  const ticks = points.map((point) => tickEvent(point, true));
+  return appendSteps(recording, { type: "asked", asked }, ...ticks, { type: "answered", asked: asked.id, value: "" });
 }
 
 /** Adds a failure event whose prediction has three options. */

@@ -5,6 +5,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { nextBranch } from "#src/features/interview/model/deep-dives/branches.ts";
 import type { InterviewPrompts } from "#src/features/interview/model/follow-ups/generate-prompts.ts";
+import { splitAnswerKey } from "#src/features/interview/model/room/answer-key.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { requestPrompts } from "./automated-interviewer.ts";
 import type { InterviewLog } from "./interview-log.ts";
@@ -43,11 +44,15 @@ export function startConsole(
   const store = createStore<ConsoleState>(() => ({ prompts: null, isStale: true }));
   const evaluator = startInterviewEvaluator(session, log, engine);
 
+  function add(event: InterviewEventData): void {
+    for (const part of splitAnswerKey(event)) log.add(part);
+  }
+
   function continueDeepDive(): void {
     const { recording, round } = state();
     // Only the host continues a deep dive, or each interviewer would repeat the question.
     const asked = isHost && round.isLed && round.endedAtMs === null && nextBranch(recording, round);
-    if (asked) log.add({ type: "asked", asked });
+    if (asked) add({ type: "asked", asked });
   }
 
   async function updatePrompts(): Promise<void> {
@@ -75,7 +80,7 @@ export function startConsole(
       if (state().round.phase !== "deepen") log.add({ type: "phase", phase: "deepen" });
       const open = findUnansweredQuestion(state().round);
       if (open) log.add({ type: "put-away", asked: open.id });
-      for (const event of events) log.add(event);
+      for (const event of events) add(event);
     },
     close() {
       callAll(cleanups);

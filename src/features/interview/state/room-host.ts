@@ -3,6 +3,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { EncryptedRoom, RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { candidate, printRecording } from "#src/features/interview/model/recording/recording.ts";
+import { isAnswerKey } from "#src/features/interview/model/room/answer-key.ts";
 import { disclosedQuestion, removePlaceholders } from "#src/features/interview/model/room/disclosed-question.ts";
 import type { InterviewMessage } from "#src/features/interview/model/room/messages.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
@@ -22,9 +23,11 @@ export function hostRoom(
   log: InterviewLog,
   { membership, updateMembership, report }: RoomEndpointOptions,
 ): RoomEndpoint {
-  // Ratings decide the level, so the candidate gets them with the full question.
-  const isWithheld = (event: InterviewEvent): boolean =>
-    event.type === "checked" && event.by !== candidate && !membership().isHandedOver;
+  function isWithheld(event: InterviewEvent): boolean {
+    if (isAnswerKey(event)) return state().round.endedAtMs === null;
+    // Ratings decide the level, so the candidate gets them with the full question.
+    return event.type === "checked" && event.by !== candidate && !membership().isHandedOver;
+  }
   const { channel, peers, stops, ...sync } = createLogSync(room, log, isWithheld);
   const state = log.store.getState;
   const lastSentQuestion = new WeakMap<Peer, object>();

@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
-import { startWithModelAnswer } from "#tests/support/interview/answer-interview.ts";
+import {
+  appendComparison,
+  appendDeepDive,
+  appendFailure,
+  right,
+  startWithModelAnswer,
+} from "#tests/support/interview/answer-interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
-import { deepDiveQuestion, isApproach, nextBranch } from "../deep-dives/branches.ts";
+import { deepDiveQuestion, isApproach, isComparison, nextBranch } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import { listSeen } from "../recording/earlier-attempts.ts";
 import { readRecording } from "../recording/read-recording.ts";
@@ -9,17 +15,20 @@ import { printRecording, type Recording } from "../recording/recording.ts";
 import { eventsOf } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { plannedTopics } from "./script.ts";
+import { countDueFailures, planAttempt, plannedTopics, remainingPrompts } from "./script.ts";
 
 const start = await startWithModelAnswer();
 const [one, two, three] = deepDivesOf(start.question);
 
+const planned: Recording = { ...start, ...planAttempt([]) };
+const promptsOf = (recording: Recording) => remainingPrompts(recording, roundOf(recording.events));
+
 /** Answers the planned topics, always with the first approach. */
 function attempt(...earlier: readonly Recording[]): Recording {
-  let recording: Recording = { ...start, ...listSeen(earlier) };
+  let recording: Recording = { ...start, ...planAttempt(earlier) };
   for (const dive of plannedTopics(recording)) {
     let asked: FollowUpQuestion | null = deepDiveQuestion(dive);
-    while (asked !== null) {
+    while (asked !== null && !isComparison(asked)) {
       const value = asked.answer.type === "choice" ? [0] : "With a counter.";
       recording = appendSteps(recording, { type: "asked", asked }, { type: "answered", asked: asked.id, value });
       asked = nextBranch(recording, roundOf(recording.events));
@@ -32,23 +41,44 @@ const textsOf = ({ events }: Recording): readonly string[] =>
   eventsOf(events, "asked").flatMap(({ asked }) => (isApproach(asked) ? [] : asked.text));
 
 const first = attempt();
-const second = attempt(first);
 
-test("each attempt has the two least seen topics", () => {
-  const attempts = [first, second, attempt(first, second)];
-  expect(attempts.map(plannedTopics)).toEqual([
-    [one, two],
-    [three, one],
-    [two, three],
-  ]);
+test("a new attempt asks three topics, with two failures between them", () => {
+  expect(promptsOf(planned)).toEqual(["topic", "failure", "topic", "failure", "topic"]);
+  expect(promptsOf(appendFailure(appendFailure(first, right), right))).toEqual([]);
+});
+
+test("a failure stops being due if the script reaches its last topic without it", () => {
+  const oneFailure = appendFailure(appendDeepDive(planned), right);
+  const finished = appendDeepDive(appendDeepDive(oneFailure));
+  const led = appendSteps(finished, { type: "lead", isLed: true });
+  expect([oneFailure, finished, led, start].map(countDueFailures)).toEqual([2, 1, 2, 3]);
+});
+
+test("a recording without a plan keeps its topics and its three failures", () => {
+  const stored = { ...start, ...listSeen([appendDeepDive(start)]) };
+  expect(plannedTopics(stored)).toEqual([two, three]);
+  expect(promptsOf(stored)).toEqual(["topic", "failure", "topic", "failure", "failure"]);
+  expect(plannedTopics(start)).toEqual([one, two, three]);
 });
 
 test("a repeated topic gets a new follow-up, even for the same approach", () => {
-  expect(textsOf(second)).toHaveLength(4);
-  expect(textsOf(second).filter((text) => textsOf(first).includes(text))).toEqual([one?.prompt]);
+  const repeated = textsOf(attempt(first)).filter((text) => textsOf(first).includes(text));
+  expect(repeated).toEqual([one?.prompt, two?.prompt, three?.prompt]);
 });
 
-test("a saved attempt keeps its topics, and an older recording has all three", () => {
-  expect(readRecording(printRecording(second))).toMatchObject({ value: { seenQuestions: second.seenQuestions } });
-  expect(plannedTopics(start)).toEqual([one, two, three]);
+test("a topic with missed points comes first, until a later attempt makes them", () => {
+  const explain = (recording: Recording, ...ticked: readonly number[]): Recording =>
+    appendComparison(appendDeepDive(recording, right, right), ...ticked);
+  const missed = explain(explain(planned, 0, 1, 2), 0);
+  const made = explain(explain(planned, 0, 1, 2), 0, 1, 2);
+  const orderAfter = (...earlier: readonly Recording[]) => plannedTopics({ ...start, ...planAttempt(earlier) });
+  expect(orderAfter(missed)).toEqual([two, three, one]);
+  expect(orderAfter(planned, missed)).toEqual([two, three, one]);
+  expect(orderAfter(made, missed)).toEqual([three, one, two]);
+});
+
+test("a saved attempt keeps its plan", () => {
+  const second = attempt(first);
+  const { plan, seenQuestions } = second;
+  expect(readRecording(printRecording(second))).toMatchObject({ value: { plan, seenQuestions } });
 });

@@ -1,12 +1,13 @@
-import { ascending } from "#src/core/util/collections.ts";
-import { isPrediction, mainEventCount } from "../curveballs/throw-curveball.ts";
+import { ascending, idsOf } from "#src/core/util/collections.ts";
+import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf, deepDiveProgress, proseQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf, hasBranches } from "../deep-dives/deep-dive-state.ts";
+import { listMissedPoints } from "../deep-dives/self-assessment.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
-import { timesPrompted } from "../recording/earlier-attempts.ts";
+import { listSeen, type Seen, timesPrompted } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type FollowUpQuestion, isGapQuestion } from "../round/follow-up-question.ts";
-import type { Round } from "../round/interview-round.ts";
+import { type Round, roundOf } from "../round/interview-round.ts";
 import { mainPhaseOf } from "../round/phases.ts";
 import { findOpenQuestion, isSettled } from "../round/prompt-state.ts";
 import { deepDiveStep } from "../round/step-state.ts";
@@ -14,23 +15,39 @@ import { deepDiveStep } from "../round/step-state.ts";
 /** A gap in the diagram, an authored deep dive, an authored prose question, or a failure event. */
 export type PromptKind = "gap" | "topic" | "question" | "failure";
 
-const rounds = Array.from({ length: mainEventCount }, (_, index) => index);
+type Plan = NonNullable<Recording["plan"]>;
 
-/** The diagram is the first of three deep dives, which leaves a topic for the next attempt. */
-const topicsPerAttempt = 2;
+/** Returns what a new attempt stores about the earlier ones, which are newest first. */
+export function planAttempt(earlier: readonly Recording[]): Seen & { readonly plan: Plan } {
+  const rounds = earlier.map(({ events }) => roundOf(events));
+  // Only the last attempt that reached a topic says whether it's still missed.
+  const lastAttemptAt = (id: string): number => rounds.findIndex((round) => deepDiveProgress(round, id).prompt);
+  const missed = earlier.flatMap((attempt, index) =>
+    idsOf(listMissedPoints(attempt)).filter((id) => lastAttemptAt(id) === index),
+  );
+  return { ...listSeen(earlier), plan: { topics: 3, failures: 2, missedTopics: missed } };
+}
 
-const leastSeenTopics = (recording: Recording): readonly DeepDive[] =>
-  deepDivesOf(recording.question).toSorted(ascending(({ prompt }) => timesPrompted(recording, prompt)));
+/** A recording without a plan keeps the script of the release that made it, and so its scores. */
+function planOf({ plan, seenQuestions }: Recording): Plan {
+  return plan ?? { topics: seenQuestions === undefined ? 3 : 2, failures: 3, missedTopics: [] };
+}
 
-/** Returns the topics that the interviewer raises unasked. An older recording has three, in the authored order. */
+/** Topics with missed points come first, and then the least seen. */
+function orderTopics(recording: Recording): readonly DeepDive[] {
+  const { missedTopics } = planOf(recording);
+  return deepDivesOf(recording.question)
+    .toSorted(ascending(({ prompt }) => timesPrompted(recording, prompt)))
+    .toSorted(ascending(({ id }) => Number(!missedTopics.includes(id))));
+}
+
+/** Returns the topics that the interviewer raises unasked. */
 export const plannedTopics = (recording: Recording): readonly DeepDive[] =>
-  leastSeenTopics(recording).slice(0, recording.seenQuestions === undefined ? rounds.length : topicsPerAttempt);
+  orderTopics(recording).slice(0, planOf(recording).topics);
 
 /** A stored interview can have topics that the candidate answered in a form. */
 export const openTopics = (recording: Recording, round: Round): readonly DeepDive[] =>
-  leastSeenTopics(recording).filter(
-    ({ id }) => !deepDiveProgress(round, id).prompt && !round.locked.has(deepDiveStep(id)),
-  );
+  orderTopics(recording).filter(({ id }) => !deepDiveProgress(round, id).prompt && !round.locked.has(deepDiveStep(id)));
 
 /** Returns the question's prose follow-ups that weren't asked yet. */
 export const openFollowUps = ({ question }: Recording, round: Round): readonly FollowUpQuestion[] =>
@@ -55,15 +72,26 @@ export function remainingPrompts(recording: Recording, round: Round): readonly P
   const prose = [...round.questions.values()].filter(
     ({ asked }) => !isPrediction(asked) && !deepDiveIdOf(asked) && !isGapQuestion(asked),
   );
-  const rest = rounds.flatMap((index) => {
+  const { topics, failures } = planOf(recording);
+  const turns = Array.from({ length: Math.max(topics, failures) }, (_, index) => index);
+  const rest = turns.flatMap((index) => {
     const dive = planned[index];
     const kinds: PromptKind[] = [];
     if (dive && open.includes(dive)) kinds.push("topic");
     if (!planned.some(hasBranches) && prose.length <= index) kinds.push("question");
-    if (round.curveballs.size <= index) kinds.push("failure");
+    if (index < failures && round.curveballs.size <= index) kinds.push("failure");
     return kinds;
   });
   return isOpening(recording) ? ["gap", ...rest] : rest;
+}
+
+/** Returns the number of failures in the script, without those that it passed over because the design had no more. */
+export function countDueFailures(recording: Recording): number {
+  const { topics, failures } = planOf(recording);
+  const round = roundOf(recording.events);
+  const endsWithTopic = topics > failures && !round.isLed;
+  const isAtEnd = remainingPrompts(recording, round).every((kind) => kind === "failure");
+  return endsWithTopic && isAtEnd ? Math.min(failures, round.curveballs.size) : failures;
 }
 
 export function findUnansweredQuestion(round: Round): FollowUpQuestion | null {

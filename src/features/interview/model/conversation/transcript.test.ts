@@ -4,7 +4,7 @@ import { genericFailure } from "../curveballs/generic-failures.ts";
 import { predictionId } from "../curveballs/throw-curveball.ts";
 import { proseQuestion } from "../deep-dives/branches.ts";
 import type { InterviewEventData } from "../round/events.ts";
-import { transcriptOf } from "./transcript.ts";
+import { transcriptOf, withoutAutomaticChecks } from "./transcript.ts";
 
 const started = await startRecording();
 const lastLine = (...events: readonly InterviewEventData[]) =>
@@ -45,5 +45,13 @@ test.each([
     { type: "answered", asked: question.id, value: [1] },
   );
   const events = recording.events.map((event) => (event.type === "asked" ? { ...event, by } : event));
-  expect(transcriptOf({ ...recording, events }).at(-1)).toMatchObject({ speaker, verdict: "right" });
+  const turns = transcriptOf({ ...recording, events });
+  expect(turns.at(-1)).toMatchObject({ speaker, verdict: "right" });
+  expect(withoutAutomaticChecks(turns).some(({ verdict }) => verdict)).toBe(by === "candidate");
+});
+
+test("an unmatched question is a missing fact in Scope, and is left for the AI review in the deep dives", () => {
+  const question = { type: "assumption", text: "Why would virtual nodes not help here?" } as const;
+  expect(lastLine(question)).toContain("I found no fact");
+  expect(lastLine({ type: "phase", phase: "deepen" }, question)).toContain("Copy for AI review");
 });

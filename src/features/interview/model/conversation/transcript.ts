@@ -2,7 +2,9 @@ import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { findPrediction, predictionId } from "../curveballs/throw-curveball.ts";
-import { isApproach, unlistedReply } from "../deep-dives/branches.ts";
+import { deepDiveIdOf, isApproach, isComparison, isTopicPrompt, unlistedReply } from "../deep-dives/branches.ts";
+import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
+import { describeSelfAssessment, selfAssess } from "../deep-dives/self-assessment.ts";
 import { solutionLevel } from "../hints/hints.ts";
 import { roleName } from "../questions/question-entities.ts";
 import { candidate, eventKey, type Recording, specOf } from "../recording/recording.ts";
@@ -16,8 +18,8 @@ import {
   isCorrectAnswer,
   isGapQuestion,
 } from "../round/follow-up-question.ts";
-import { type Round, roundOf } from "../round/interview-round.ts";
-import type { ThrownCurveball } from "../round/prompt-state.ts";
+import { phaseAt, type Round, roundOf } from "../round/interview-round.ts";
+import type { QuestionState, ThrownCurveball } from "../round/prompt-state.ts";
 import { entryKey } from "../round/step-state.ts";
 import { answerForTopic } from "../round/topics.ts";
 import { knownTopics } from "../steps/match-topics.ts";
@@ -31,6 +33,10 @@ interface Line {
   readonly isApproach?: boolean;
   /** The IDs of the nodes and journeys that the text names. */
   readonly about?: readonly string[];
+  /** The ID of the topic that starts with this line. */
+  readonly opensTopic?: string | undefined;
+  /** The ID of the topic that ends with this line. */
+  readonly closesTopic?: string;
 }
 
 export interface Turn extends Line {
@@ -43,7 +49,17 @@ export const verdictLabels = { right: "Right.", wrong: "Not quite." } as const;
 const fromInterviewer = (text: string): Line => ({ speaker: "interviewer", text });
 const fromCandidate = (text = ""): Line => ({ speaker: "candidate", text });
 
-/** Returns the conversation that both people saw. It has no private events. */
+/** A person who leads didn't choose Plimsoll's verdicts, so they aren't that person's words. */
+const fromJudge = (by: string, text: string): Line => ({
+  speaker: by === candidate ? "interviewer" : "automatic check",
+  text,
+});
+
+/** Returns the turns that the candidate sees during the interview. */
+export const withoutAutomaticChecks = (turns: readonly Turn[]): readonly Turn[] =>
+  turns.filter(({ speaker }) => speaker !== "automatic check");
+
+/** Returns the whole conversation. It has no private events. */
 export function transcriptOf(recording: Recording): readonly Turn[] {
   const round = roundOf(recording.events);
   const turns = withoutDrafts(recording.events).flatMap((event) =>
@@ -71,7 +87,7 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
       return [fromCandidate(event.text)];
     case "topic":
     case "assumption":
-      return clarificationLines(event, recording);
+      return clarificationLines(event, recording, round);
     case "role":
     case "rate":
       return [fromCandidate(event.by === candidate ? describeConfirmation(event, recording) : "")];
@@ -82,25 +98,39 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
     case "hint":
       return [fromInterviewer(`${event.level === solutionLevel ? "Solution" : "Hint"}: ${event.text}`)];
     case "asked":
-      return isApproach(event.asked) ? [] : [{ ...fromInterviewer(event.asked.text), about: event.asked.about }];
+      return event.isAnswerKey ? [] : questionLines(event.asked);
     case "answered":
-      return answerLines(event, round, describeRequirement(event.asked, recording, round));
+      return answerLines(event, recording, round);
     case "put-away":
       return withdrawnLines(event, recording, round);
     case "curve-ball":
       return findPrediction(round, event.ball) ? [] : [fromInterviewer(event.ball.says)];
     case "over":
-      return [fromInterviewer(describeEnding(round.curveballs.get(event.ball)))];
+      return [fromJudge(event.by, describeEnding(round.curveballs.get(event.ball)))];
     default:
       return [];
   }
 }
 
-function clarificationLines(event: EventOf<"topic" | "assumption">, recording: Recording): readonly Line[] {
+function questionLines(asked: FollowUpQuestion): readonly Line[] {
+  if (isApproach(asked)) return [];
+  const opensTopic = isTopicPrompt(asked) ? deepDiveIdOf(asked) : undefined;
+  return [{ ...fromInterviewer(asked.text), about: asked.about, opensTopic }];
+}
+
+function clarificationLines(
+  event: EventOf<"topic" | "assumption">,
+  recording: Recording,
+  round: Round,
+): readonly Line[] {
   if (event.taken !== undefined) return [fromCandidate(`My assumption: ${event.taken}`)];
   const fact = event.type === "topic" ? answerForTopic(event.topic, recording.question, specOf(recording)) : null;
-  return [fromCandidate(event.by === candidate ? event.text : ""), fromInterviewer(fact ?? describeNoFact(recording))];
+  const reply = fact ?? (phaseAt(round, event.atMs) === "deepen" ? savedForAiReview : describeNoFact(recording));
+  return [fromCandidate(event.by === candidate ? event.text : ""), fromInterviewer(reply)];
 }
+
+const savedForAiReview =
+  "I can't discuss that, because I only look up requirements. “Copy for AI review” will include it.";
 
 /** The match is by keyword, so a miss doesn't mean that the candidate is free to choose. */
 function describeNoFact(recording: Recording): string {
@@ -125,21 +155,28 @@ function describeConfirmation(event: EventOf<"role" | "rate">, recording: Record
     : "";
 }
 
-function answerLines(event: EventOf<"answered">, { questions }: Round, requirement: string): readonly Line[] {
-  const question = questions.get(event.asked);
+function answerLines(event: EventOf<"answered">, recording: Recording, round: Round): readonly Line[] {
+  const question = round.questions.get(event.asked);
   if (question?.answered !== event) return [];
   const { asked } = question;
   const { value } = event;
+  if (isComparison(asked)) return comparisonLines(question, recording, round);
   if (isGapQuestion(asked) && value === "") return [];
   const given = fromCandidate(typeof value === "string" ? value : formatCandidateAnswer(asked, event));
-  if (isApproach(asked)) return [{ ...given, isApproach: true }, fromInterviewer(unlistedReply(question))];
+  if (isApproach(asked)) return [{ ...given, isApproach: true }, fromJudge(question.by, unlistedReply(question))];
   const isRight = isCorrectAnswer(asked, value);
   if (isRight === null) return [given, fromInterviewer(question.by === candidate ? asked.worked : "")];
   const correction = `The answer: ${formatCorrectAnswer(asked)}. ${feedbackOn(asked, "right" in asked.answer ? asked.answer.right : null)}`;
+  const requirement = describeRequirement(asked.id, recording, round);
   const text = joinNonEmpty([feedbackOn(asked, value), !isRight && correction.trim(), asked.worked, requirement], "\n");
-  // A person who asked the question didn't choose this feedback or its metrics.
-  const speaker = question.by === candidate ? "interviewer" : "automatic check";
-  return [given, { speaker, text, verdict: isRight ? "right" : "wrong", about: asked.about }];
+  return [given, { ...fromJudge(question.by, text), verdict: isRight ? "right" : "wrong", about: asked.about }];
+}
+
+function comparisonLines({ asked }: QuestionState, recording: Recording, round: Round): readonly Line[] {
+  const dive = findById(deepDivesOf(recording.question), deepDiveIdOf(asked));
+  if (dive === undefined) return [];
+  const reply = describeSelfAssessment(selfAssess(recording, round, dive));
+  return [{ ...fromInterviewer(reply), closesTopic: dive.id }];
 }
 
 /** The choice of an approach is otherwise shown only with its answer. */
@@ -147,7 +184,8 @@ function withdrawnLines(event: EventOf<"put-away">, recording: Recording, round:
   const question = round.questions.get(event.asked);
   if (question?.answered !== null || question.dismissedAtMs !== event.atMs) return [];
   const { asked } = question;
-  return [fromInterviewer(isApproach(asked) ? asked.text : describeRequirement(asked.id, recording, round))];
+  if (isApproach(asked)) return [fromInterviewer(asked.text)];
+  return [fromJudge(question.by, describeRequirement(asked.id, recording, round))];
 }
 
 /** A failure can require more than the scope did. Saying so before the prediction would give its answer away. */

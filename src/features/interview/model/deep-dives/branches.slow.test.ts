@@ -73,15 +73,14 @@ test("explains a wrong choice, and names an approach's flaw only after its follo
     const feedback = transcriptOf(answered).at(-1);
     expect(feedback?.verdict).toBe("wrong");
     for (const text of [followUp?.wrong[0]?.why, followUp?.right.text, flaw]) expect(feedback?.text).toContain(text);
-    expect(nextBranch(answered, roundOf(answered.events))).toBeNull();
+    expect(nextBranch(answered, roundOf(answered.events))?.id).toBe(`comparison ${dive.id}`);
   }
 });
 
-test("an unlisted approach gets the model answer at once, unless an interviewer leads", () => {
-  const { dive, recording } = topics[0] ?? expect.unreachable();
-  const lastTurn = (start: Recording) => transcriptOf(choose(start, "Something else")).at(-1)?.text;
-  expect(lastTurn(recording)).toContain(dive.answer.join("\n"));
-  const led = appendSteps(recording, { type: "lead", isLed: true });
-  expect(lastTurn(led)).toBe("Something else");
-  expect(JSON.stringify(dueChoice(led))).not.toContain(dive.answer[0]);
+test("an unlisted approach gets its follow-up before any model answer", () => {
+  for (const { dive, recording } of topics) {
+    const picked = choose(recording, "Something else");
+    expect(dueChoice(picked).asked.text).toBe(dive.followUp?.asks);
+    expect(JSON.stringify(picked.events)).not.toContain(JSON.stringify(dive.answer[0]).slice(1, -1));
+  }
 });

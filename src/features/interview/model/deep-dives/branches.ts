@@ -1,16 +1,16 @@
-import { limits } from "#src/core/design/limits.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { ascending, minBy } from "#src/core/util/collections.ts";
+import { ascending, findById, minBy } from "#src/core/util/collections.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
+import type { Question } from "../questions/question.ts";
 import { timesPrompted } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type FollowUpQuestion, formatCandidateAnswer, probeIdOf } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
-import { deepDivesOf, hasBranches } from "./deep-dive-state.ts";
+import { deepDivesOf, hasBranches, hasModelAnswer } from "./deep-dive-state.ts";
 
-/** A topic's three questions, as far as they've been asked. */
-type DeepDiveProgress = Readonly<Record<"prompt" | "approach" | "followUp", QuestionState | undefined>>;
+/** A topic's four steps, as far as they've been asked. */
+type DeepDiveProgress = Readonly<Record<"prompt" | "approach" | "followUp" | "comparison", QuestionState | undefined>>;
 
 const shared = { dimension: "reasons", weight: 1, worked: "", about: [], shows: [], supposed: [] } as const;
 
@@ -19,14 +19,19 @@ export function deepDiveProgress({ questions }: PromptState, id: string): DeepDi
     prompt: questions.get(`deep-dive ${id}`),
     approach: questions.get(`approach ${id}`),
     followUp: questions.get(`branch ${id}`),
+    comparison: questions.get(`comparison ${id}`),
   };
 }
 
 /** Returns the ID of the topic that a question belongs to, if any. */
 export const deepDiveIdOf = ({ id }: FollowUpQuestion): string | undefined =>
-  /^(?:deep-dive|approach|branch) (.+)/.exec(id)?.[1];
+  /^(?:deep-dive|approach|branch|comparison) (.+)/.exec(id)?.[1];
 
 export const isApproach = (question: FollowUpQuestion): boolean => probeIdOf(question) === "approach";
+
+export const isTopicPrompt = (question: FollowUpQuestion): boolean => probeIdOf(question) === "deep-dive";
+
+export const isComparison = (question: FollowUpQuestion): boolean => probeIdOf(question) === "comparison";
 
 const unlistedName = "Something else";
 
@@ -65,20 +70,27 @@ export function nextBranch(
     .flatMap((dive) => {
       const { prompt, approach, followUp } = deepDiveProgress(round, dive.id);
       if (!prompt?.answered || followUp) return [];
-      if (!approach) return approachQuestion(dive, recording.id, prompt, round.isLed);
+      if (!approach) return approachQuestion(dive, recording.id, prompt);
       if (!approach.answered) return [];
       return followUpQuestion(dive, formatCandidateAnswer(approach.asked, approach.answered), recording) ?? [];
     });
-  return due[0] ?? null;
+  return due[0] ?? nextComparison(recording.question, round);
 }
 
-/** In a live interview, the model answer stays with the interviewer, who can rate an unlisted approach. */
-function approachQuestion(dive: DeepDive, seed: string, prompt: QuestionState, isLed: boolean): FollowUpQuestion {
+/** The model answer comes last, because it can give the follow-up away. In a live interview, it waits for the review. */
+function nextComparison(question: Question, round: Round): FollowUpQuestion | null {
+  const latest = [...round.questions.values()].at(-1);
+  if (round.isLed || !latest?.answered || isComparison(latest.asked)) return null;
+  const dive = findById(deepDivesOf(question), deepDiveIdOf(latest.asked));
+  if (dive === undefined || !hasModelAnswer(dive)) return null;
+  const text = admitsNotKnowing(deepDiveProgress(round, dive.id).prompt)
+    ? "Read the model answer before we go on."
+    : "Now compare your explanation with the model answer.";
+  return proseQuestion(`comparison ${dive.id}`, text);
+}
+
+function approachQuestion(dive: DeepDive, seed: string, prompt: QuestionState): FollowUpQuestion {
   const approaches = shuffle(dive.options, seed);
-  const reply = [
-    "I can't assess an unlisted approach, so it earns no credit. Here's the model answer.",
-    ...dive.answer,
-  ];
   return {
     ...shared,
     id: `approach ${dive.id}`,
@@ -89,7 +101,7 @@ function approachQuestion(dive: DeepDive, seed: string, prompt: QuestionState, i
       right: approaches.flatMap(({ flaw }, index) => (flaw === undefined ? index : [])),
     },
     feedback: [...approaches.map(({ flaw, tradeoff }) => flaw ?? tradeoff), "An unlisted approach earns no credit."],
-    worked: isLed ? "" : reply.join("\n").slice(0, limits.textFieldLength),
+    worked: "I can't assess an unlisted approach, so it earns no credit.",
     idea: dive.hints.solution,
   };
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import {
+  appendComparison,
   appendDeepDive,
   appendScope,
   appendSketch,
@@ -42,6 +43,16 @@ test("the weakness names the deep dive or the dimension that the candidate misse
     reason: expect.stringMatching(/^You missed “.+” and \d+.related checks? in URL shortener\.$/),
   });
   expect(toResult({ ...poorDesign, nextSteps: [] }, started.question).weakness).toBeNull();
+});
+
+test("missed points lead to the same question, unless it's a custom one", () => {
+  const summary = finish(appendComparison(appendDeepDive(started, right, right), 0));
+  const { weakness } = toResult(summary, started.question);
+  expect(suggestQuestion(weakness, "mid", ["url-shortener"])).toMatchObject({
+    entry: { id: "url-shortener" },
+    reason: "By your own check, you missed 2 points in URL shortener. Explain “Short code design” again.",
+  });
+  expect(toResult(summary, { ...started.question, id: "custom" }).weakness?.questionId).toBeUndefined();
 });
 
 test("a missed check that names a concept leads to a question on that concept", () => {

@@ -1,4 +1,5 @@
-import { definedFields, groupBy, maxBy, minBy } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Dimension, Level, Question } from "../questions/question.ts";
@@ -13,6 +14,8 @@ export interface Weakness {
   readonly dimension: string;
   /** Set if the miss is a deep dive of a built-in question, or a check that names a concept. */
   readonly concept?: string;
+  /** Set if the candidate missed points of this question's model answer, so that it's worth another attempt. */
+  readonly questionId?: string;
   readonly reason: string;
 }
 
@@ -48,7 +51,16 @@ const dimensionSkills: Readonly<Record<string, string>> = {
 
 export function toResult(summary: InterviewSummary, question: Question): InterviewResult {
   const scores = summary.areas.map(({ id, met, total, isSkipped }) => ({ id, met, total, isSkipped }));
-  return { scores, weakness: findWeakness(summary, question) };
+  return { scores, weakness: findMissedPoints(summary, question) ?? findWeakness(summary, question) };
+}
+
+/** Only a built-in question can be started again from a suggestion. */
+function findMissedPoints({ missedPoints }: InterviewSummary, { id, title }: Question): Weakness | null {
+  if (missedPoints.length === 0 || itemById(questionEntries, id) === undefined) return null;
+  const count = sumBy(missedPoints, ({ points }) => points.length);
+  const topics = joinWithAnd(missedPoints.map((topic) => `“${topic.title}”`));
+  const reason = `By your own check, you missed ${formatQuantity(count, "point")} in ${title}. Explain ${topics} again.`;
+  return { dimension: "reasons", questionId: id, reason };
 }
 
 /** A missed deep dive outweighs one missed check, but not two in the same dimension. */
@@ -90,6 +102,8 @@ export function suggestQuestion(
   level: Level,
   attemptedIds: readonly string[],
 ): Suggestion | undefined {
+  const repeated = questionEntries.find(({ id }) => id === weakness?.questionId);
+  if (weakness !== null && repeated !== undefined) return { entry: repeated, reason: weakness.reason };
   const others = listQuestionsFor(weakness).filter(({ id }) => id !== attemptedIds[0]);
   const atLevel = others.filter(({ levels }) => levels.includes(level));
   const countAttempts = ({ id }: QuestionEntry): number => attemptedIds.filter((other) => other === id).length;

@@ -3,6 +3,7 @@ import { dimensionTitles } from "../round/assessment.ts";
 import { type EventOf, eventsOf } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { closingQuestions } from "../round/phases.ts";
+import { isFeedback } from "./feedback.ts";
 import { candidate, type Recording } from "./recording.ts";
 
 export interface Note extends Omit<EventOf<"note">, "type"> {
@@ -12,7 +13,8 @@ export interface Note extends Omit<EventOf<"note">, "type"> {
 
 /** Lists the notes by the time that they refer to, with the scores and recommendations of an older recording. */
 export function listNotes({ events, people }: Recording): readonly Note[] {
-  const notes = roundOf(events).notes.map((note) => ({
+  const written = roundOf(events).notes.filter((note) => !isFeedback(note));
+  const notes = written.map((note) => ({
     ...note,
     atMs: note.of ?? note.atMs,
     text: joinNonEmpty([closingQuestions.get(note.id), note.text], " "),

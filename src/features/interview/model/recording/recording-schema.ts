@@ -9,6 +9,8 @@ import { interviewLengths, type Step } from "../round/phases.ts";
 
 const optional = v.exactOptional;
 
+const promptCount = integerIn({ least: 0, most: 50 });
+
 const isDate = (value: unknown) =>
   typeof value === "string" && /^\d{4}-\d\d-\d\dT/.test(value) && Number.isFinite(Date.parse(value));
 
@@ -41,6 +43,10 @@ export const recordingSchema = recordOf({
   seenCurveballs: optional(listOf(idSchema, maxInterviewEvents)),
   /** The checksum of each question in those attempts. Older recordings lack it, and keep the authored order. */
   seenQuestions: optional(listOf(label, maxInterviewEvents)),
+  /** How many topics and failures a solo interview asks, and the IDs of the topics to start with. */
+  plan: optional(
+    recordOf({ topics: promptCount, failures: promptCount, missedTopics: listOf(idSchema, maxInterviewEvents) }),
+  ),
   /** For display. It's the only wall-clock time in a recording. */
   startedAt: v.custom<string>(isDate, 'a timestamp such as "2026-12-22T10:00:00Z"'),
   /** The participants who were present at the start. */

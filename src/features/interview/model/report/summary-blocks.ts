@@ -3,7 +3,7 @@ import { endpointName, nodeNames } from "#src/core/design/names.ts";
 import { placeholderPattern } from "#src/core/design/text/placeholder.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { type Blocks, lead, list, strong, table, text, titled } from "#src/io/report/document.ts";
+import { type Blocks, lead, list, paragraphs, strong, table, text, titled } from "#src/io/report/document.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";
 import { transcriptOf, verdictLabels } from "../conversation/transcript.ts";
 import type { Question } from "../questions/question.ts";
@@ -16,16 +16,22 @@ import type { ReferenceComparison } from "./compare-with-reference.ts";
 
 const formatResult = (isMet: boolean | null): string => (isMet === null ? "Not assessed" : isMet ? "Met" : "Not met");
 
-export function summaryBlocks({ areas, basis, givenLevels, nextSteps }: InterviewSummary): Blocks {
+export function summaryBlocks(summary: InterviewSummary): Blocks {
+  const { areas, basis, givenLevels, feedback, nextSteps, missedPoints } = summary;
+  const missedRows = missedPoints.flatMap(({ title, points }) =>
+    points.map((point) => [strong(`${title}:`), ` You missed “${point}”`]),
+  );
   return [
     lead("verdict", formatScores(areas)),
     ...givenLevels.flatMap((given) => text(formatGivenLevel(given))),
     lead("subtitle", basis),
+    ...feedback.flatMap((one) => titled(2, `Feedback from ${one.name}`, paragraphs(...one.text.split("\n")))),
     ...titled(
       2,
       "Next steps",
       list(nextSteps.map(({ change, why, where }) => [strong(change), ` ${why} Where: ${where}.`])),
     ),
+    ...titled(2, "Missed points (self-assessed)", list(missedRows)),
   ];
 }
 

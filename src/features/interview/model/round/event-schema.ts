@@ -87,7 +87,8 @@ export const followUpSchema = recordOf({
 });
 
 export const promptEventFields = {
-  asked: { asked: followUpSchema },
+  /** In a live interview, a question comes without its answer, and then again in full with `isAnswerKey`. */
+  asked: { asked: followUpSchema, isAnswerKey: optional(flag) },
   answered: {
     asked: longText,
     value: v.nullable(v.union([optionIndexes, amount, longText], "option indexes, a number, a string, or null")),
@@ -134,6 +135,7 @@ export const eventFields = {
   entry: { step: label, id: label, text: longText },
   /** The step's answer is final, so its model answer is due. */
   locked: { step: label },
+  /** An interviewer's rating, or a candidate's tick on a point of a model answer. */
   checked: { item: label, isMet: flag },
   /** The event includes the text, because a design hint is computed and a remote candidate has no model answer. */
   hint: { item: label, level: v.picklist([1, 2, 3], "1, 2, or 3"), text: longText, at: optional(ids) },

@@ -16,10 +16,11 @@ export const isGapQuestion = (question: FollowUpQuestion): boolean => probeIdOf(
 /** Selected option indexes, a number, or free text. Null means "I don't know." */
 export type CandidateAnswer = readonly number[] | number | string | null;
 
-/** Returns null for free-text answers, which aren't graded automatically. */
+/** Returns null for a free-text answer, and for a choice whose answer key a live interviewer hasn't sent. */
 export function isCorrectAnswer({ answer }: Pick<FollowUpQuestion, "answer">, given: CandidateAnswer): boolean | null {
   if (answer.type === "words") return null;
   if (answer.type === "number") return typeof given === "number" && errorFactor(given, answer.value) <= answer.factor;
+  if (answer.right.length === 0 && answer.many !== true) return null;
   if (given === null || typeof given !== "object") return false;
   const chosen = new Set(given);
   const requiredCount = answer.many === true ? answer.right.length : 1;

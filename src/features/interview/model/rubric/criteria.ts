@@ -1,6 +1,7 @@
 import { ascending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { countDueFailures } from "../conversation/script.ts";
 import { deepDivesOf, hasBranches } from "../deep-dives/deep-dive-state.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import { conditionItem } from "../hints/hints.ts";
@@ -48,7 +49,11 @@ const definitions = {
   lean: ["staff", "No unneeded components", "remove unneeded components"],
   budget: ["staff", "Staff requirements", "meet any budget or staff-level requirement"],
   "follow-ups": ["staff", "Every deep dive", "pass every deep dive (at least three)"],
-  operations: ["staff", "Every failure predicted and survived", "predict and survive every failure (at least three)"],
+  operations: [
+    "staff",
+    "Every failure predicted and survived",
+    "predict and survive every failure of a full interview",
+  ],
   unaided: ["staff", "No hints or metrics", "work without hints or metrics"],
 } as const;
 
@@ -129,6 +134,7 @@ function evaluateDepthCriteria(items: readonly ReviewItem[], recording: Recordin
   const failures = items.filter(({ kind }) => kind === "curve ball");
   const hints = items.filter(({ kind }) => kind === "hints");
   const isLed = hadInterviewer(recording);
+  const dueFailures = Math.max(1, countDueFailures(recording));
   // A solo candidate can keep asking for more, so later turns don't count. Otherwise, guessing would pay off.
   const counted = (turns: readonly ReviewItem[]): readonly ReviewItem[] =>
     turns
@@ -138,9 +144,9 @@ function evaluateDepthCriteria(items: readonly ReviewItem[], recording: Recordin
   return [
     define("depth", dives, passesMost(counted(dives), 2)),
     // An interviewer decides how many failures there are.
-    define("events", failures, passesMost(counted(failures), isLed ? 1 : 2)),
+    define("events", failures, passesMost(counted(failures), isLed ? 1 : Math.min(2, dueFailures))),
     define("follow-ups", answers, passesAll(answers) && passesAll(dives)),
-    define("operations", failures, passesAll(failures)),
+    define("operations", failures, passesAll(failures, dueFailures)),
     define("unaided", hints, allMet(hints)),
   ].map((criterion) => ({ ...criterion, area: "technical-depth" }));
 }
@@ -158,9 +164,9 @@ function passesMost(turns: readonly ReviewItem[], minCount: number): boolean | n
   return Math.max(met, missed) < minCount ? null : met > missed;
 }
 
-function passesAll(turns: readonly ReviewItem[]): boolean | null {
+function passesAll(turns: readonly ReviewItem[], minCount = plannedTurns): boolean | null {
   const { met, missed } = countTurns(turns);
-  return missed === 0 && (met >= plannedTurns || null);
+  return missed === 0 && (met >= minCount || null);
 }
 
 export interface LevelResult {

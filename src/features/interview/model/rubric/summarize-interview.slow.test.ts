@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
+  appendComparison,
   appendDeepDive,
   appendFailure,
   appendFollowUps,
@@ -17,6 +18,7 @@ import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/su
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { expectMeanWithin } from "#tests/support/sampling-error.ts";
+import { planAttempt } from "../conversation/script.ts";
 import { deepDiveQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import { analyzeRecording, type RecordingAnalysis } from "../evaluation/analyze-recording.ts";
@@ -33,6 +35,7 @@ import { withPromptJourneys } from "../steps/own-journeys.ts";
 import { formatScores } from "./areas.ts";
 import { evaluateCriteria, explainLevel, findLevel } from "./criteria.ts";
 import { levelEvent } from "./given-level.ts";
+import { findNextSteps } from "./next-steps.ts";
 import { summarizeInterview } from "./summarize-interview.ts";
 
 const unscoped = await startWithModelAnswer();
@@ -93,11 +96,11 @@ const without = (recording: Recording, type: InterviewEventData["type"]): Record
 describe("areas", () => {
   const scoresOf = (recording: Recording): string => formatScores(textbook.summarize(recording).areas);
 
-  test("a perfect attempt passes every check, and the review says that explanations weren't assessed", () => {
+  test("a perfect attempt passes every check, and the review says that explanations weren't scored", () => {
     expect(scoresOf(perfect)).toMatch(
       /^Scope (\d) of \1 · Estimates (\d) of \2 · Diagram (\d+) of \3 · Failures 3 of 3 · Follow-ups 3 of 3$/,
     );
-    expect(textbook.summarize(perfect).basis).toContain("Explanations weren't assessed");
+    expect(textbook.summarize(perfect).basis).toContain("Explanations weren't scored");
   });
 
   test("an attempt with only a diagram skips the other areas, and each has a next step", () => {
@@ -186,6 +189,12 @@ describe("level in JSON", () => {
   ])("only the first three deep dives and failures count toward senior: %s (case %#)", (label, choosers) => {
     expect(labelOf(withDives(survived, ...choosers))).toBe(label);
     expect(labelOf(withEvents(explained, ...choosers))).toBe(label);
+  });
+
+  test("a new attempt reaches staff with its two failures, or with one if the design has no other", () => {
+    const attempt = { ...explained, ...planAttempt([]) };
+    const attempts = [[right, right], [right], [right, wrong], []].map((all) => withEvents(attempt, ...all));
+    expect(attempts.map((one) => labelOf(one))).toEqual(["Staff", "Staff", "At least mid", "At least mid"]);
   });
 
   test("a predicted failure that isn't repaired is a miss", () => {
@@ -333,10 +342,23 @@ test("without a miss, the next steps are the topics that weren't reached", () =>
   expect(nextSteps.map(({ where }) => where)).toEqual(dives.slice(2, 5).map(({ title }) => title));
 });
 
-test("a risk is a next step, even if every check passes", () => {
-  const risk = { id: "risk a", title: "API can charge twice", advice: "Add a key. Store it.", at: [], cause: "a" };
-  const [first] = judge(perfect, { ...withFailures({}), risks: [risk] }).nextSteps;
-  expect(first).toMatchObject({ change: "Add a key.", why: "API can charge twice.", where: "Diagram" });
+test("an estimate that couldn't be read isn't a next step, although a blank one is", () => {
+  const { items, areas } = textbook.summarize(without(perfect, "number"));
+  const stepsIf = (isSkipped: boolean) => {
+    const estimates = items.filter(({ kind }) => kind === "number").map((item) => ({ ...item, isSkipped }));
+    return findNextSteps(estimates, areas, [], perfect.start);
+  };
+  expect(stepsIf(false)).toEqual([]);
+  expect(stepsIf(true)).not.toEqual([]);
+});
+
+test("ticks change no score or level", () => {
+  const [none, all] = [[], [0, 1, 2]].map((ticked) => textbook.summarize(appendComparison(perfect, ...ticked)));
+  const { areas, label } = textbook.summarize(perfect);
+  expect(none?.missedPoints).toEqual([{ id: dives[2]?.id, title: dives[2]?.title, points: dives[2]?.checklist }]);
+  expect(all?.missedPoints).toEqual([]);
+  for (const summary of [none, all])
+    expect([formatScores(summary?.areas ?? []), summary?.label]).toEqual([formatScores(areas), label]);
 });
 
 test("a poor answer gets next steps with different causes, and the first points to its components", () => {

@@ -1,8 +1,10 @@
 import { joinNonEmpty } from "#src/core/util/collections.ts";
+import { listMissedPoints, type MissedPoints } from "../deep-dives/self-assessment.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { describeCorrections } from "../evaluation/confirmations.ts";
 import { rankGaps } from "../evaluation/rank-gaps.ts";
 import { isCandidateCopy, isOwnPrompt } from "../questions/question.ts";
+import { type Feedback, listFeedback } from "../recording/feedback.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { type Area, type AreaId, measureAreas } from "./areas.ts";
@@ -19,7 +21,10 @@ export interface InterviewSummary extends Pick<RecordingAnalysis, "roles"> {
   /** The limits of the assessment, any help that the candidate took, and any corrections. */
   readonly basis: string;
   readonly givenLevels: readonly GivenLevel[];
+  readonly feedback: readonly Feedback[];
   readonly nextSteps: readonly NextStep[];
+  /** Self-assessed, so no score or level depends on them. */
+  readonly missedPoints: readonly MissedPoints[];
   readonly items: readonly ReviewItem[];
 }
 
@@ -42,6 +47,8 @@ export function summarizeInterview(
     partialAreas: isPartial ? ["scope", "diagram"] : [],
     basis: joinNonEmpty([isPartial && partialBasis, describeBasis(recording, items)], " "),
     givenLevels: listGivenLevels(recording),
+    feedback: listFeedback(full),
+    missedPoints: listMissedPoints(full),
     roles: analysis.roles,
     nextSteps: findNextSteps(items, areas, rankGaps(analysis, recording.level), lastDesign(recording)),
     items,
@@ -50,8 +57,8 @@ export function summarizeInterview(
 
 function describeBasis(recording: Recording, items: readonly ReviewItem[]): string {
   const explanations = items.some(({ source }) => source === "interviewer")
-    ? "Explanations weren't assessed, except for those that an interviewer rated."
-    : "Explanations weren't assessed: Plimsoll checks choices, numbers, and the diagram, but doesn't read prose.";
+    ? "Explanations weren't scored, except for those that an interviewer rated."
+    : "Explanations weren't scored: Plimsoll checks choices, numbers, and the diagram, but doesn't read prose.";
   const help = items.find(({ kind, isMet }) => kind === "hints" && isMet === false);
   return joinNonEmpty(
     [explanations, help?.evidence, isOwnPrompt(recording.question) && customBasis, ...describeCorrections(recording)],

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { findById } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { changePaneLayout, sideBySideQuery } from "#src/editor/shared/pane-layout.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
@@ -7,7 +8,13 @@ import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { isRiskQuestion } from "#src/features/interview/model/conversation/gap-question.ts";
 import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
-import { isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
+import {
+  deepDiveIdOf,
+  isApproach,
+  isComparison,
+  isTopicPrompt,
+} from "#src/features/interview/model/deep-dives/branches.ts";
+import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
 import type { Round } from "#src/features/interview/model/round/interview-round.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
@@ -20,6 +27,7 @@ import { Transcript } from "../conversation/transcript.tsx";
 import { CurveballStatus } from "../curveball/curveball-status.tsx";
 import { DesignChecks } from "../design-step/design-checks.tsx";
 import { useEvaluation, useInterview, useLog, useRouteQuestion } from "../interview-context.ts";
+import { ComparisonStep } from "../topic/comparison-step.tsx";
 import { GapStatus } from "./gap-status.tsx";
 import { HintButton } from "./hint-button.tsx";
 import { PhasePrompt } from "./phase-prompt.tsx";
@@ -29,7 +37,9 @@ export function Conversation(): ReactElement {
   const { log, recording, round } = useInterview();
   const gap = findOpenGap(round);
   const open = gap === null ? findUnansweredQuestion(round) : null;
-  const typed = open?.answer.type === "choice" ? null : open;
+  const compared =
+    open && isComparison(open) ? findById(deepDivesOf(recording.question), deepDiveIdOf(open)) : undefined;
+  const typed = open?.answer.type === "choice" || compared ? null : open;
   const coversCanvas = !useMedia(sideBySideQuery);
   const thrown = findActiveCurveball(round);
   const { isFresh } = useEvaluation();
@@ -76,9 +86,12 @@ export function Conversation(): ReactElement {
     <>
       <Transcript>
         {!round.isLed && <TopicPicker key={round.inquiries[0]?.seq} />}
-        {open !== null && <AnswerControls key={open.id} question={open} />}
+        {open && compared && (
+          <ComparisonStep dive={compared} onDone={() => log.add({ type: "answered", asked: open.id, value: "" })} />
+        )}
+        {open && !compared && <AnswerControls key={open.id} question={open} />}
         {open === null && <DesignChecks unused={unused} />}
-        {isFree && thrown !== null && <CurveballStatus thrown={thrown} />}
+        {isFree && thrown !== null && !round.isLed && <CurveballStatus thrown={thrown} />}
         {isFree && gap !== null && <GapStatus asked={gap} />}
         {isFree && gap === null && thrown === null && !round.isLed && <PhasePrompt />}
         {coversCanvas && (
@@ -88,7 +101,7 @@ export function Conversation(): ReactElement {
         )}
       </Transcript>
       <Composer label={composerLabel(typed, round)} onSend={send}>
-        {!round.isLed && round.phase !== "ask" && <HintButton />}
+        {!round.isLed && round.phase !== "ask" && !compared && <HintButton />}
       </Composer>
     </>
   );
@@ -110,9 +123,16 @@ function AnswerControls({ question }: { readonly question: FollowUpQuestion }): 
   if (answer.type !== "choice")
     return (
       <Replies>
-        <Button size="small" variant="quiet" onClick={() => submit(answer.type === "words" ? "" : null)}>
-          {answer.type === "words" ? "I answered aloud" : "I don't know"}
-        </Button>
+        {(answer.type === "number" || isTopicPrompt(question)) && (
+          <Button size="small" variant="quiet" onClick={() => submit(null)}>
+            I don't know
+          </Button>
+        )}
+        {answer.type === "words" && (
+          <Button size="small" variant="quiet" onClick={() => submit("")}>
+            I answered aloud
+          </Button>
+        )}
       </Replies>
     );
   if (answer.many)
@@ -139,9 +159,12 @@ function TopicPicker(): ReactElement | null {
   const latest = recording.events.findLast(({ type }) => type !== "design");
   const known = knownTopics(recording);
   if (latest !== round.inquiries[0] || latest?.text === undefined || known.length === 0) return null;
+  const isUnmatched = latest.type === "assumption";
+  // In the deep dives, a question without a fact is more likely about the design.
+  const showsTopics = isOpen || (isUnmatched && round.phase !== "deepen");
   return (
     <Replies>
-      {isOpen || latest.type === "assumption" ? (
+      {showsTopics ? (
         known.map((topic) => (
           <Button key={topic} size="small" onClick={() => log.add({ type: "topic", topic })}>
             {topicTitles[topic]}
@@ -149,7 +172,7 @@ function TopicPicker(): ReactElement | null {
         ))
       ) : (
         <Button size="small" variant="quiet" onClick={() => setIsOpen(true)}>
-          Not what I meant
+          {isUnmatched ? "Ask about a requirement" : "Not what I meant"}
         </Button>
       )}
     </Replies>

@@ -3,6 +3,7 @@ import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import { ConditionResults } from "../condition-results.tsx";
+import { useInterview } from "../interview-context.ts";
 import { Conversation } from "./conversation.tsx";
 import styles from "./interview-pane.module.css";
 import { type PaneTab, paneTabSlice } from "./pane-tab.ts";
@@ -17,7 +18,10 @@ interface InterviewPaneProps {
 /** The candidate's side pane. It has tabs only if the candidate reveals the metrics or opens the journeys. */
 export function InterviewPane({ analysis, journeys, inspector }: InterviewPaneProps): ReactElement {
   const session = useSessionCommands();
-  const tab = useUi(paneTabSlice);
+  const chosenTab = useUi(paneTabSlice);
+  // In a live interview, only the interviewer sees the verdicts.
+  const { isLed } = useInterview().round;
+  const tab = isLed && chosenTab === "checks" ? "conversation" : chosenTab;
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
   // The inspector would cover the facts that the candidate is writing down.
   const isOnlyNoteSelected = useSession(
@@ -56,7 +60,7 @@ export function InterviewPane({ analysis, journeys, inspector }: InterviewPanePr
             onChange={(id) => uiStore(session).set(paneTabSlice, id)}
             tabs={[
               { id: "conversation", label: "Conversation", content: conversation },
-              ...(areMetricsHidden ? hiddenTabs : revealedTabs),
+              ...(areMetricsHidden ? hiddenTabs : revealedTabs).filter(({ id }) => !isLed || id !== "checks"),
             ]}
           />
         )}

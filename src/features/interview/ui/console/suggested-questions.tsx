@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { findById } from "#src/core/util/collections.ts";
 import { openGaps } from "#src/features/interview/model/conversation/gap-question.ts";
 import { openFollowUps } from "#src/features/interview/model/conversation/script.ts";
-import { deepDiveQuestion, isApproach } from "#src/features/interview/model/deep-dives/branches.ts";
+import { deepDiveQuestion, isApproach, isComparison } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDiveHints, deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { type FollowUpQuestion, formatCorrectAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { CheckList } from "../condition-results.tsx";
@@ -38,7 +38,7 @@ export function SuggestedQuestions(): ReactElement {
   const history = [...round.questions.values()].map(({ asked }) => asked);
   const gaps = evaluation ? openGaps(evaluation, recording, round).slice(0, maxGaps) : [];
   const others = [...history, ...gaps, ...openFollowUps(recording, round)].filter(
-    (asked) => !findById(topics, asked.id) && !isApproach(asked),
+    (asked) => !findById(topics, asked.id) && !isApproach(asked) && !isComparison(asked),
   );
   return (
     <>

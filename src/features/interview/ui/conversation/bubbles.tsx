@@ -3,7 +3,7 @@ import { capitalize } from "#src/core/util/format.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import type { Turn } from "#src/features/interview/model/conversation/transcript.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { useLog } from "../interview-context.ts";
+import { useInterview } from "../interview-context.ts";
 import styles from "./conversation.module.css";
 
 interface BubbleProps {
@@ -13,11 +13,14 @@ interface BubbleProps {
 
 /** The viewer's own messages are on the right. */
 export function Bubble({ speaker = "interviewer", children }: BubbleProps): ReactElement {
-  const isOwn = (useLog().by === candidate) === (speaker === "candidate");
-  const label = `${capitalize(speaker)}: `;
+  const { log, round } = useInterview();
+  const isOwn = (log.by === candidate) === (speaker === "candidate");
+  const isCheck = speaker === "automatic check";
+  const isPrivate = isCheck && round.endedAtMs === null;
+  const label = `${capitalize(speaker)}${isPrivate ? ", hidden from the candidate" : ""}: `;
   return (
-    <div className={styles["bubble"]} data-own={isOwn}>
-      {speaker === "automatic check" ? <small>{label}</small> : <VisuallyHidden>{label}</VisuallyHidden>}
+    <div className={styles["bubble"]} data-own={isOwn} data-private={isPrivate}>
+      {isCheck ? <small>{label}</small> : <VisuallyHidden>{label}</VisuallyHidden>}
       {children}
     </div>
   );

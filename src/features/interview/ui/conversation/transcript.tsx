@@ -1,17 +1,25 @@
 import { type ReactElement, type ReactNode, useMemo } from "react";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, findById } from "#src/core/util/collections.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { type Turn, transcriptOf, verdictLabels } from "#src/features/interview/model/conversation/transcript.ts";
+import {
+  type Turn,
+  transcriptOf,
+  verdictLabels,
+  withoutAutomaticChecks,
+} from "#src/features/interview/model/conversation/transcript.ts";
+import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { useInterview, useLog } from "../interview-context.ts";
+import { useInterview } from "../interview-context.ts";
+import { CopyTopicButton } from "../topic/copy-topic-button.tsx";
 import { Bubble } from "./bubbles.tsx";
 import styles from "./conversation.module.css";
 
 /** The conversation so far. `children` are the controls that continue it. */
 export function Transcript({ children }: { readonly children?: ReactNode }): ReactElement {
-  const { recording, round } = useInterview();
-  const turns = useMemo(() => transcriptOf(recording), [recording]);
+  const { log, recording, round } = useInterview();
+  const all = useMemo(() => transcriptOf(recording), [recording]);
   const isRunning = round.endedAtMs === null;
+  const turns = isRunning && log.by === candidate ? withoutAutomaticChecks(all) : all;
 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
@@ -55,7 +63,9 @@ function followEnd(content: HTMLDivElement): () => void {
 
 function TurnBubble({ turn }: { readonly turn: Turn }): ReactElement {
   const { speaker, text, verdict, about = [] } = turn;
-  const isCandidate = useLog().by === candidate;
+  const { log, recording } = useInterview();
+  const isCandidate = log.by === candidate;
+  const closed = findById(deepDivesOf(recording.question), turn.closesTopic);
   const { nodes, journeys } = useSessionCommands().getDesign();
   if (turn.isApproach)
     return (
@@ -74,6 +84,7 @@ function TurnBubble({ turn }: { readonly turn: Turn }): ReactElement {
           {withBoldNames(line, names)}
         </p>
       ))}
+      {closed && <CopyTopicButton dive={closed} />}
     </Bubble>
   );
 }

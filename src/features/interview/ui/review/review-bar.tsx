@@ -5,8 +5,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { designName } from "#src/core/design/names.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
-import { download, fileName } from "#src/editor/shared/download.ts";
-import { writeClipboard } from "#src/editor/shared/write-clipboard.ts";
 import { useActions, useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -17,6 +15,7 @@ import { minuteOf } from "#src/features/interview/model/round/phases.ts";
 import { describeInterview } from "../describe-interview.ts";
 import { useReview, useReviewState } from "../interview-context.ts";
 import { InterviewHeader } from "../interview-header.tsx";
+import { copyForAiReview } from "./copy-for-ai-review.ts";
 import { ExportDialog } from "./export-dialog.tsx";
 import { type ReviewView, reviewViews } from "./review-page.tsx";
 
@@ -59,7 +58,7 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
       const name = `${designName(design).slice(0, limits.labelLength - 20)}, minute ${minuteOf(review.store.getState().atMs)}`;
       return commands.openAsNew({ ...design, name });
     }
-    async function copyForAiReview(): Promise<void> {
+    async function copyInterview(): Promise<void> {
       const { recording, analysis, failure, hidesRatings } = review.store.getState();
       if (analysis?.progress !== 1)
         throw new Error(failure ?? "The design is still being evaluated. Try again shortly");
@@ -67,19 +66,10 @@ export function ReviewBar({ commands, view, onViewChange }: ReviewBarProps) {
         if (!response.ok) throw new Error(`Couldn't create the text: ${response.problem}`);
         return response.value;
       });
-      const pendingData = pendingText.then((text) => ({ "text/plain": text }));
-      try {
-        await writeClipboard(["text/plain"], pendingData);
-        session.notify("info", "Copied without private notes. Paste it into any chat assistant.");
-      } catch {
-        // If the text caused the failure, this throws its error.
-        const text = await pendingText;
-        download(fileName(recording.question.title, "ai-review.md"), text, "text/markdown");
-        session.notify("info", "The browser blocked clipboard access, so the text was downloaded.");
-      }
+      session.notify("info", await copyForAiReview(recording.question.title, pendingText));
     }
     return {
-      ai: action("copy-ai-review", "Copy for AI review", copyForAiReview),
+      ai: action("copy-ai-review", "Copy for AI review", copyInterview),
       again: action(
         "practise-again",
         review.log.by === candidate ? "Practice again" : "Try this question",

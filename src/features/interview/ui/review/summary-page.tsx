@@ -1,5 +1,7 @@
+import { X } from "lucide-react";
 import { type ReactElement, type ReactNode, useMemo, useState } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
+import type { MissedPoints } from "#src/features/interview/model/deep-dives/self-assessment.ts";
 import { countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { NextStep } from "#src/features/interview/model/rubric/next-steps.ts";
@@ -9,6 +11,7 @@ import { useReviewState } from "../interview-context.ts";
 import { NoteList } from "../scoring/notes.tsx";
 import { DiagramImage } from "./diagram-image.tsx";
 import { Evidence } from "./evidence.tsx";
+import { FeedbackCards } from "./feedback-cards.tsx";
 import { ResultsCard } from "./results-card.tsx";
 import styles from "./review-page.module.css";
 
@@ -26,7 +29,9 @@ export function SummaryPage({ summary, progress }: SummaryPageProps): ReactEleme
     <div className={styles["summary"]}>
       <div className={styles["column"]}>
         <ResultsCard {...summary} />
+        <FeedbackCards feedback={summary.feedback} />
         <NextSteps steps={summary.nextSteps} onShow={setOutlined} />
+        {summary.missedPoints.length > 0 && <MissedPointList topics={summary.missedPoints} />}
         <Evidence summary={summary} onShow={({ at }) => setOutlined(at)} />
         {progress}
         <NoteList recording={recording} onGoTo={(_, at) => setOutlined(at)} />
@@ -40,6 +45,28 @@ export function SummaryPage({ summary, progress }: SummaryPageProps): ReactEleme
         <DiagramImage design={design} label="Final design" selected={outlined} />
       </section>
     </div>
+  );
+}
+
+function MissedPointList({ topics }: { readonly topics: readonly MissedPoints[] }): ReactElement {
+  return (
+    <section className={styles["missed"]} aria-label="Missed points">
+      <h2>
+        Missed points <small>Self-assessed, not scored</small>
+      </h2>
+      {topics.map(({ id, title, points }) => (
+        <div key={id}>
+          <h3>{title}</h3>
+          <ul>
+            {points.map((point) => (
+              <li key={point}>
+                <X role="img" aria-label="Missed:" /> {point}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </section>
   );
 }
 

@@ -32,12 +32,12 @@ export function NoteInput({ atMs }: { readonly atMs: number }) {
   );
   const subjectSuffix = selectedIds.length === 0 ? "" : ` about ${formatNameList(nodeNames(design, selectedIds))}`;
   const isPrivate = log.by !== candidate;
-  const [draft, setDraft] = useNoteDraft(log.store.getState().recording.id, isPrivate);
+  const [draft, setDraft] = useNoteDraft(log.store.getState().recording.id, isPrivate ? "private" : "shared");
   return (
     <SingleLineForm
       inputRef={field}
-      text={draft}
-      onChange={setDraft}
+      text={draft ?? ""}
+      onChange={(text) => setDraft(text || null)}
       label={`Add a ${isPrivate ? "private " : ""}note at minute ${minuteOf(atMs)}${subjectSuffix}`}
       onEnter={(text) => log.add({ type: "note", id: nextNoteId(log), text, at: selectedIds, isPrivate, of: atMs })}
     />

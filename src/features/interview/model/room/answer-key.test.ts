@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { required } from "#src/core/util/required.ts";
+import { appendDeepDive, right, startWithModelAnswer } from "#tests/support/interview/answer-interview.ts";
+import { appendSteps } from "#tests/support/interview/recording.ts";
+import { transcriptOf } from "../conversation/transcript.ts";
+import { nextBranch, proseQuestion } from "../deep-dives/branches.ts";
+import { assessAnswer } from "../follow-ups/assess-follow-ups.ts";
+import type { Recording } from "../recording/recording.ts";
+import { roundOf } from "../round/interview-round.ts";
+import { isAnswerKey, splitAnswerKey } from "./answer-key.ts";
+
+const before = appendDeepDive(await startWithModelAnswer(), right);
+const asked = required(nextBranch(before, roundOf(before.events)), "follow-up");
+const value = asked.answer.type === "choice" ? asked.answer.right : null;
+const full = appendSteps(before, ...splitAnswerKey({ type: "asked", asked }), {
+  type: "answered",
+  asked: asked.id,
+  value,
+});
+const withheld = { ...full, events: full.events.filter((event) => !isAnswerKey(event)) };
+
+function resultOf(recording: Recording): boolean | null {
+  return assessAnswer(recording, required(roundOf(recording.events).questions.get(asked.id), "question")).isMet;
+}
+
+test("an answer is graded only once its key arrives", () => {
+  expect([withheld, full].map(resultOf)).toEqual([null, true]);
+  for (const text of [asked.idea, ...(asked.feedback ?? [])]) {
+    expect(JSON.stringify(full.events)).toContain(text);
+    expect(JSON.stringify(withheld.events)).not.toContain(text);
+  }
+});
+
+test("the conversation shows a split question once", () => {
+  expect(transcriptOf(full).filter(({ text }) => text === asked.text)).toHaveLength(1);
+});
+
+test("a question without an answer key stays one event", () => {
+  const event = { type: "asked", asked: proseQuestion("typed", "Why?") } as const;
+  expect(splitAnswerKey(event)).toEqual([event]);
+});
