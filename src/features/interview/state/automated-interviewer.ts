@@ -17,7 +17,6 @@ import { deepDiveQuestion, nextBranch } from "#src/features/interview/model/deep
 import { confirmationsOf, listPaths, repairsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Evaluation } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
-import { rankGaps } from "#src/features/interview/model/evaluation/rank-gaps.ts";
 import type { InterviewPrompts } from "#src/features/interview/model/follow-ups/generate-prompts.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
@@ -89,11 +88,11 @@ function firstPromptEvents(
   material: Material,
   state: InterviewLogState,
 ): readonly InterviewEventData[] {
-  const { recording } = state;
+  const { recording, round } = state;
   const { evaluation } = material;
   const events = kinds.map((kind) => promptEvents(kind, material, state)).find(({ length }) => length > 0) ?? [];
   if (evaluation === null || events.length === 0 || !isOpening(recording)) return events;
-  const hasGap = rankGaps(evaluation, recording.level).length > 0;
+  const hasGap = openGaps(evaluation, recording, round).length > 0;
   return hasGap ? events : [say(describeNoGap(evaluation, recording)), ...events];
 }
 

@@ -7,7 +7,7 @@ import {
   startWithModelAnswer,
 } from "#tests/support/interview/answer-interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
-import { deepDiveQuestion, isApproach, isComparison, nextBranch } from "../deep-dives/branches.ts";
+import { deepDiveQuestion, isApproach, isComparison, nextBranch, proseQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
 import { listSeen } from "../recording/earlier-attempts.ts";
 import { readRecording } from "../recording/read-recording.ts";
@@ -75,6 +75,13 @@ test("a topic with missed points comes first, until a later attempt makes them",
   expect(orderAfter(missed)).toEqual([two, three, one]);
   expect(orderAfter(planned, missed)).toEqual([two, three, one]);
   expect(orderAfter(made, missed)).toEqual([three, one, two]);
+});
+
+test("a question about a key idea doesn't replace the opening gap or a prose question", () => {
+  const { answer: _, ...question } = planned.question;
+  const opened = appendSteps({ ...planned, question }, { type: "phase", phase: "deepen" });
+  const asked = appendSteps(opened, { type: "asked", asked: proseQuestion("idea cache", "What's cached?") });
+  expect(promptsOf(asked)).toEqual(["gap", "question", "failure", "question", "failure", "question"]);
 });
 
 test("a saved attempt keeps its plan", () => {

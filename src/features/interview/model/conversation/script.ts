@@ -6,11 +6,13 @@ import { listMissedPoints } from "../deep-dives/self-assessment.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
 import { listSeen, type Seen, timesPrompted } from "../recording/earlier-attempts.ts";
 import type { Recording } from "../recording/recording.ts";
+import type { InterviewEvent } from "../round/events.ts";
 import { type FollowUpQuestion, isGapQuestion } from "../round/follow-up-question.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { mainPhaseOf } from "../round/phases.ts";
 import { findOpenQuestion, isSettled } from "../round/prompt-state.ts";
 import { deepDiveStep } from "../round/step-state.ts";
+import { isKeyIdeaQuestion } from "./key-idea-question.ts";
 
 /** A gap in the diagram, an authored deep dive, an authored prose question, or a failure event. */
 export type PromptKind = "gap" | "topic" | "question" | "failure";
@@ -58,11 +60,16 @@ export const openFollowUps = ({ question }: Recording, round: Round): readonly F
     }))
     .filter(({ id }) => !round.questions.has(id));
 
+/** A question about a key idea is still part of reading the diagram. */
+function isOpener(event: InterviewEvent): boolean {
+  if (event.type === "asked") return !isKeyIdeaQuestion(event.asked);
+  return ["curve-ball", "deep-dive-started", "locked"].includes(event.type);
+}
+
 /** Returns true from the start of the deep dives until their first question. */
 export function isOpening({ events }: Recording): boolean {
   const start = events.findIndex((event) => event.type === "phase" && mainPhaseOf(event.phase) === "deepen");
-  const openers: readonly string[] = ["asked", "curve-ball", "deep-dive-started", "locked"];
-  return start !== -1 && !events.slice(start).some(({ type }) => openers.includes(type));
+  return start !== -1 && !events.slice(start).some(isOpener);
 }
 
 /** Returns what's left of a solo interview, in order. Prose questions stand in for topics that don't branch. */
@@ -70,7 +77,7 @@ export function remainingPrompts(recording: Recording, round: Round): readonly P
   const planned = plannedTopics(recording);
   const open = openTopics(recording, round);
   const prose = [...round.questions.values()].filter(
-    ({ asked }) => !isPrediction(asked) && !deepDiveIdOf(asked) && !isGapQuestion(asked),
+    ({ asked }) => !isPrediction(asked) && !deepDiveIdOf(asked) && !isGapQuestion(asked) && !isKeyIdeaQuestion(asked),
   );
   const { topics, failures } = planOf(recording);
   const turns = Array.from({ length: Math.max(topics, failures) }, (_, index) => index);

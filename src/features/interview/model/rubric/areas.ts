@@ -1,5 +1,5 @@
 import { excluding, idsOf } from "#src/core/util/collections.ts";
-import { plannedTopics } from "../conversation/script.ts";
+import { countDueFailures, plannedTopics } from "../conversation/script.ts";
 import { isScored } from "../evaluation/conditions.ts";
 import { hadInterviewer } from "../follow-ups/assess-follow-ups.ts";
 import type { Recording } from "../recording/recording.ts";
@@ -58,7 +58,8 @@ export function measureAreas(all: readonly ReviewItem[], recording: Recording): 
     const required = items.filter((item) => !isOptional(item));
     const undecided = required.filter(({ isMet }) => isMet === null);
     const uncredited = undecided.filter((item) => earnsNothing(item) || unreached.includes(item.id));
-    const wasOffered = items.length > 0 || id === "failures" || id === "follow-ups";
+    const wasOffered =
+      items.length > 0 || id === "follow-ups" || (id === "failures" && countDueFailures(recording) > 0);
     return {
       id,
       met: required.filter(({ isMet }) => isMet).length,

@@ -1,4 +1,5 @@
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { isKeyIdeaQuestion } from "../conversation/key-idea-question.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
@@ -40,7 +41,7 @@ const kindsByIdPrefix: ReadonlyMap<string, ReviewItem["kind"]> = new Map([
 export function collectItems(recording: Recording, analysis: RecordingAnalysis): readonly ReviewItem[] {
   const round = roundOf(recording.events);
   const followUps = [...round.questions.values()]
-    .filter(({ asked }) => !deepDiveIdOf(asked) && !isPrediction(asked))
+    .filter(({ asked }) => !deepDiveIdOf(asked) && !isPrediction(asked) && !isKeyIdeaQuestion(asked))
     // A solo candidate answers a gap on the canvas, so the diagram's checks have the result.
     .filter(({ asked }) => !isGapQuestion(asked) || hadInterviewer(recording));
   const scope = assessScope(recording, round, analysis.isAttempted);

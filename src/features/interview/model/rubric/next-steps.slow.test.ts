@@ -10,6 +10,7 @@ import { questionEntries } from "../questions/question-catalog.ts";
 import { loadInitialDesign, loadReferenceDesign } from "../questions/question-designs.ts";
 import type { Recording } from "../recording/recording.ts";
 import { withPromptJourneys } from "../steps/own-journeys.ts";
+import { findNextSteps } from "./next-steps.ts";
 import { summarizeInterview } from "./summarize-interview.ts";
 
 /** Returns the advice about the diagram, which is every step that names a component or a condition. */
@@ -36,6 +37,17 @@ test("duplicate clicks aren't a next step, because the model answer accepts them
   ].join("\n");
   const drawn = confirmAllPaths(appendDrawing(await startWithModelAnswer(), sketch));
   expect(diagramAdvice(drawn).join()).not.toMatch(/idempoten|redelivered/);
+});
+
+test("an estimate that couldn't be read isn't a next step, although a blank one is", async () => {
+  const started = await startWithModelAnswer();
+  const { items, areas } = summarizeInterview(started, analyzeRecording(started));
+  const stepsIf = (isSkipped: boolean) => {
+    const estimates = items.filter(({ kind }) => kind === "number").map((item) => ({ ...item, isSkipped }));
+    return findNextSteps(estimates, areas, [], started.start).map(({ where }) => where);
+  };
+  expect(stepsIf(false)).not.toContain("Estimates");
+  expect(stepsIf(true)).toContain("Estimates");
 });
 
 test("a loss that the prompt doesn't rule out isn't a next step", async () => {

@@ -35,7 +35,6 @@ import { withPromptJourneys } from "../steps/own-journeys.ts";
 import { formatScores } from "./areas.ts";
 import { evaluateCriteria, explainLevel, findLevel } from "./criteria.ts";
 import { levelEvent } from "./given-level.ts";
-import { findNextSteps } from "./next-steps.ts";
 import { summarizeInterview } from "./summarize-interview.ts";
 
 const unscoped = await startWithModelAnswer();
@@ -115,6 +114,11 @@ describe("areas", () => {
   test("an area that a live interviewer left out isn't assessed, rather than skipped", () => {
     const led = appendSteps(without(without(textbook.drawn, "topic"), "number"), { type: "lead", isLed: true });
     expect(scoresOf(led).match(/not assessed/g)).toHaveLength(4);
+  });
+
+  test("failures aren't skipped if the script had none to ask", () => {
+    expect(scoresOf({ ...explained, ...planAttempt([]) })).toContain("Failures not assessed");
+    expect(scoresOf({ ...withDives(textbook.drawn, right), ...planAttempt([]) })).toContain("Failures skipped");
   });
 
   test("blank estimates and unreached topics stay in the total", () => {
@@ -340,16 +344,6 @@ test("a weak chat attempt's next steps name both wrong deep dives, despite its m
 test("without a miss, the next steps are the topics that weren't reached", () => {
   const { nextSteps } = judge(withDives(survived, right, right), withFailures({}));
   expect(nextSteps.map(({ where }) => where)).toEqual(dives.slice(2, 5).map(({ title }) => title));
-});
-
-test("an estimate that couldn't be read isn't a next step, although a blank one is", () => {
-  const { items, areas } = textbook.summarize(without(perfect, "number"));
-  const stepsIf = (isSkipped: boolean) => {
-    const estimates = items.filter(({ kind }) => kind === "number").map((item) => ({ ...item, isSkipped }));
-    return findNextSteps(estimates, areas, [], perfect.start);
-  };
-  expect(stepsIf(false)).toEqual([]);
-  expect(stepsIf(true)).not.toEqual([]);
 });
 
 test("ticks change no score or level", () => {
