@@ -50,7 +50,7 @@ test("a chat design without delivery is asked about it first, and the review lis
   await pressButton(page, "Move on");
   await goDeep(page, "chat", "The load balancer keeps each user on one server.", "Sticky load balancing");
   await expect(conversation(page)).toContainText("Your approach doesn't work here.");
-  await pressButton(page, "It keeps working");
+  await pressButton(page, /^It keeps working/);
   await pressButton(page, /^(Move on|Continue)$/);
   const prose = "WebSockets use TCP, so messages are never lost or duplicated.";
   await goDeep(page, "chat", prose, "Rely on TCP's delivery guarantee");
@@ -90,7 +90,7 @@ test("a careful ride-hailing attempt closes its gap and repairs its failures", a
   await expect(conversation(page)).toContainText("Your repair works.");
 
   await goDeep(page, "ride-hailing", "Lock the driver while the offer is open.", "Distributed lock with a TTL");
-  await pressButton(page, "It keeps working");
+  await pressButton(page, /^It keeps working/);
   await expect(lastTurn(page)).toContainText(/Not quite\..*fare/is);
   await expect(status(page)).toContainText("Fix it on the canvas.");
   await pressButton(page, "Move on");

@@ -291,7 +291,7 @@ async function bluff(page: Page): Promise<void> {
   await writeNote(page, "api", "POST /api");
   await drawPhotoSharing(page);
   await explain(page, "Cassandra is web scale so it needs no partitioning", "Something else");
-  await predict(page, "It keeps working");
+  await predict(page, /^It keeps working/);
   await moveOn(page);
   await explain(page, "I do not know.", "Something else");
   await predict(page, /too slowly/);
@@ -309,10 +309,10 @@ async function attemptCarefully(page: Page): Promise<void> {
   await writeNote(page, "entities", "User: userId, name\nPhoto: photoId, userId, url");
   await drawPhotoSharing(page);
   await explain(page, "Resize each photo once, and serve it from a CDN.", "CDN with pregenerated sizes");
-  await predict(page, "It keeps working");
+  await predict(page, /^It keeps working/);
   await moveOn(page);
   await explain(page, "Hash the photo ID, so that new photos spread evenly.", "Shard by photo ID");
-  await predict(page, "It keeps working");
+  await predict(page, /^It keeps working/);
   await moveOn(page);
   await explain(page, "Delete the cached profile after the write.", "Invalidate the cached profile on upload");
 }

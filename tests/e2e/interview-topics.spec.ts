@@ -31,7 +31,7 @@ async function reachFirstTopic(page: Page): Promise<void> {
 }
 
 async function passFailure(page: Page): Promise<void> {
-  await pressButton(page, "It keeps working");
+  await pressButton(page, /^It keeps working/);
   await expect(conversation(page).getByRole("status")).toContainText(/handles this|Fix it/, { timeout: 40_000 });
   await pressButton(page, /^(?:Move on|Continue)$/);
 }
@@ -71,7 +71,7 @@ test("a candidate ticks the model answer's points, and the next attempt starts w
   await expect(page.getByRole("dialog").getByRole("checkbox").first()).toBeDisabled();
   await pressButton(page.getByRole("dialog"), "Continue");
   await expect(conversation(page)).toContainText("You gave no explanation");
-  await expect(button(page, "It keeps working")).toBeVisible({ timeout: 40_000 });
+  await expect(button(page, /^It keeps working/)).toBeVisible({ timeout: 40_000 });
   await finishInterview(page);
 
   const missed = region(page, "Missed points");

@@ -45,7 +45,7 @@ export function startConsole(
   const evaluator = startInterviewEvaluator(session, log, engine);
 
   function add(event: InterviewEventData): void {
-    for (const part of splitAnswerKey(event)) log.add(part);
+    for (const one of splitAnswerKey(event)) log.add(one);
   }
 
   function continueDeepDive(): void {

@@ -63,13 +63,13 @@ test("a topic's AI review has its model answer, the ticks, and the candidate's o
   const text = "Why would ```virtual nodes``` not help here?";
   const asked = appendSteps(appendComparison(answered, 1), { type: "assumption", text });
   const review = writeTopicReview(appendDeepDive(asked), dive);
-  for (const part of [
+  for (const expected of [
     ...dive.answer,
     `[ ] ${dive.checklist[0]}`,
     `[x] ${dive.checklist[1]}`,
     "one follow-up question at a time",
   ])
-    expect(review).toContain(part);
+    expect(review).toContain(expected);
   expect(review.split("````")[1]).toContain(`Candidate: ${text}`);
   expect(review).not.toContain(deepDivesOf(start.question)[1]?.prompt);
 });

@@ -3,7 +3,7 @@ import type { EventOf, InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { candidate, type Recording } from "./recording.ts";
 
-/** What an interviewer wrote for the candidate to read. */
+/** Unlike a private note, the candidate reads this. */
 export interface Feedback {
   readonly by: string;
   readonly name: string;
