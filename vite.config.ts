@@ -87,6 +87,7 @@ export default defineConfig({
       "read-backup",
       "import",
       "interview",
+      "lesson",
       "simulation",
       "animation",
       "calibration",

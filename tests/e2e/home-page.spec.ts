@@ -83,7 +83,7 @@ test("an unnamed design has the name of its contents in the editor, in exports, 
   await expect(page.getByRole("link", { name: /^Open / })).toHaveAccessibleName(`Open ${name}`);
 });
 
-test("the home page opens templates from the command palette, sorts designs, and starts each exercise", async ({
+test("the home page opens templates from the command palette, sorts designs, and opens a question", async ({
   page,
 }) => {
   const names = page.getByRole("link", { name: /^Open / });
@@ -131,11 +131,6 @@ test("the home page opens templates from the command palette, sorts designs, and
   const question = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: /^Options for/ }) });
   await clickOver(question.first().locator("strong"));
   await expect(page.getByRole("dialog")).toBeVisible();
-  await page.goBack();
-
-  await page.getByRole("tab", { name: "Five-minute practice" }).click();
-  await page.getByRole("region", { name: "Sharding" }).getByRole("button", { name: /Goal/ }).click();
-  await expect(page.getByRole("region", { name: "Goal" })).toContainText("The design handles 3× peak load");
 });
 
 test("the Practice page starts a failure drill or a goal on the user's own design", async ({ page }) => {

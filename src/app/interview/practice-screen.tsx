@@ -7,7 +7,6 @@ import { PracticeOverview } from "#src/features/interview/ui/practice/practice-o
 import { hashOf, navigate } from "../route.ts";
 import { storage } from "../services.ts";
 import { beginInterview, interviewRouteOf, isSoloAttempt, listInterviews, removeInterview } from "./interviews.ts";
-import { startExercise } from "./start-exercise.ts";
 import { interviewListeners } from "./unsaved-interviews.ts";
 
 export function PracticeScreen(): ReactNode {
@@ -34,7 +33,7 @@ export function PracticeScreen(): ReactNode {
       onDrill={(id) => navigate({ screen: "design", id, overlay: "practice" })}
       onGoal={(id) => navigate({ screen: "design", id, overlay: "goal" })}
       onStart={beginInterview}
-      onExercise={startExercise}
+      lessonHrefOf={(id) => hashOf({ screen: "lesson", id })}
       onRemove={removeInterview}
     />
   );

@@ -135,7 +135,7 @@ function contentEntries(defaults: CachedContentDefaults) {
     coalesceMisses: toggle({
       title: "Request coalescing",
       default: false,
-      help: "If on, concurrent misses for a key share one fetch. Applies only to simulations with the number of keys set. The analysis counts every miss as a fetch.",
+      help: "Prevents a cache stampede: concurrent misses for a key share one fetch, as with single flight or a mutex. Applies only to simulations with the number of keys set. The analysis counts every miss as a fetch.",
       source: published("Off by default in NGINX (proxy_cache_lock) and in client libraries.", "vendor", "2026-12"),
       group,
       advanced: true,

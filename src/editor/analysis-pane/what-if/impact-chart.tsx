@@ -19,15 +19,35 @@ function valuesAt({ timeline }: TimedImpact, metric: Metric, atMs: number): read
 
 /** Charts the backlog over time, or the failed requests if nothing queues. */
 export function ImpactChart({ answer }: { readonly answer: WhatIfAnswer }): ReactNode {
-  const { impact, impactWithFixes } = answer;
+  const { impact, impactWithFixes, question } = answer;
   if (impact === undefined || Math.max(impact.peakBacklog, impact.failedRequests) < 1) return null;
-  const metric = impact.peakBacklog >= 1 ? "backlog" : "allFailedPerSecond";
+  return (
+    <TimelineChart
+      before={impact}
+      after={impactWithFixes}
+      labels={["What if", "With fixes"]}
+      metric={impact.peakBacklog >= 1 ? "backlog" : "allFailedPerSecond"}
+      isSpike={question.type === "spike"}
+    />
+  );
+}
+
+interface TimelineChartProps {
+  readonly before: TimedImpact;
+  readonly after: TimedImpact | undefined;
+  readonly labels: readonly [before: string, after: string];
+  readonly metric: Metric;
+  readonly isSpike: boolean;
+}
+
+/** Charts one metric of a spike or a failure, before and after a change. */
+export function TimelineChart({ before, after, labels, metric, isSpike }: TimelineChartProps): ReactNode {
   const title = metric === "backlog" ? "Backlog" : "Failed requests";
-  const impacts = impactWithFixes === undefined ? [impact] : [impact, impactWithFixes];
+  const impacts = after === undefined ? [before] : [before, after];
   const times = unique(impacts.flatMap(({ timeline }) => timeline.map(({ atMs }) => atMs))).toSorted((a, b) => a - b);
   const points = times.flatMap((atMs) => {
     const pairs = impacts.map((each) => valuesAt(each, metric, atMs));
-    const sides = pairs.some(([before, after]) => before !== after) ? [0, 1] : [0];
+    const sides = pairs.some(([left, right]) => left !== right) ? [0, 1] : [0];
     return sides.map((side) => ({ atMs, values: pairs.map((pair) => pair[side] ?? null) }));
   });
   // Plot in a whole unit, so that the axis has round ticks.
@@ -38,15 +58,15 @@ export function ImpactChart({ answer }: { readonly answer: WhatIfAnswer }): Reac
       height={148}
       x={points.map(({ atMs }) => atMs / unitMs)}
       series={impacts.map((_, index) => ({
-        label: index === 0 ? "What if" : "With fixes",
+        label: index === 0 ? labels[0] : labels[1],
         hasFill: index === 0,
         tone: index === 0 ? "over" : "load",
         values: points.map(({ values }) => values[index] ?? null),
       }))}
       markers={[
         {
-          x: impact.durationMs / unitMs,
-          label: answer.question.type === "spike" ? "End of spike" : "Repaired",
+          x: before.durationMs / unitMs,
+          label: isSpike ? "End of spike" : "Repaired",
           tone: "muted",
         },
       ]}

@@ -1,9 +1,8 @@
 import { ascending, unique } from "#src/core/util/collections.ts";
 import type { QuestionEntry } from "../questions/question-catalog.ts";
 import deepDiveTable from "./deep-dive-concepts.json" with { type: "json" };
-import { exercises } from "./exercises.ts";
 
-/** The concepts that questions and exercises practice, the most basic first. The UI calls them topics. */
+/** The concepts that questions practice, the most basic first. The UI calls them topics. */
 export const conceptTitles: Readonly<Record<string, string>> = {
   caching: "Caching",
   scaling: "Scaling",
@@ -24,10 +23,21 @@ export const conceptTitles: Readonly<Record<string, string>> = {
 /** The concept of each deep dive, by question ID and deep dive ID. It's separate so that no answer has to load. */
 export const deepDiveConcepts: Readonly<Record<string, Readonly<Record<string, string>>>> = deepDiveTable;
 
-/** A repair question has no deep dives, so it has the concept of its exercise. */
+/** A repair question has no deep dives, so it has one concept of its own. */
+const repairConcepts: Readonly<Record<string, string>> = {
+  "cache-stampede": "caching",
+  "cold-cache": "caching",
+  "late-autoscaling": "scaling",
+  "slow-backend": "scaling",
+  "failover-lost-writes": "replication",
+  "queue-backlog": "queues",
+  "retry-storm": "fault-tolerance",
+  "pool-exhaustion": "fault-tolerance",
+};
+
 export function conceptsOf({ id }: QuestionEntry): readonly string[] {
-  const repairs = exercises.filter(({ type, template }) => type === "repair" && template === id);
-  return unique([...Object.values(deepDiveConcepts[id] ?? {}), ...repairs.map(({ concept }) => concept)]);
+  const repair = repairConcepts[id];
+  return repair === undefined ? unique(Object.values(deepDiveConcepts[id] ?? {})) : [repair];
 }
 
 export function formatConcepts(entry: QuestionEntry): string {

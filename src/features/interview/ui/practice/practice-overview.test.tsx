@@ -10,7 +10,6 @@ import { PracticeOverview } from "./practice-overview.tsx";
 
 async function openPractice(attempts: readonly StoredInterview[] = []) {
   const onStart = vi.fn(async () => {});
-  const onExercise = vi.fn(async () => {});
   const onDrill = vi.fn();
   const onGoal = vi.fn();
   renderPage(
@@ -26,7 +25,7 @@ async function openPractice(attempts: readonly StoredInterview[] = []) {
       onDrill={onDrill}
       onGoal={onGoal}
       onStart={onStart}
-      onExercise={onExercise}
+      lessonHrefOf={(id) => `#lesson/${id}`}
       onRemove={() => expect.unreachable()}
     />,
   );
@@ -40,7 +39,7 @@ async function openPractice(attempts: readonly StoredInterview[] = []) {
         showsMetrics: false,
       }),
     );
-  return { onExercise, onDrill, onGoal, expectStart };
+  return { onDrill, onGoal, expectStart };
 }
 
 const rows = (): HTMLElement[] => [...screen.getByLabelText("Questions").querySelectorAll("li")];
@@ -101,17 +100,13 @@ test("the last result shows in its question's row, and its miss decides the sugg
   expect(await find("link", "Last result: Diagram 17 of 18")).toHaveAttribute("href", "#review/chat");
 });
 
-test("an exercise starts in one click, and a repair question takes the shortest duration", async () => {
-  const { onExercise, expectStart } = await openPractice();
+test("five-minute practice links to each lesson", async () => {
+  await openPractice();
   await userEvent.click(screen.getByText("Five-minute practice"));
-  const replication = within(await find("region", "Replication"));
-  expect(replication.queryByRole("button", { name: /Failure drill/ })).toBeNull();
-  await userEvent.click(replication.getByRole("button", { name: /Goal: handle 3× peak load/ }));
-  await waitFor(() =>
-    expect(onExercise).toHaveBeenCalledWith(expect.objectContaining({ name: "Primary with read replicas" })),
-  );
-  await userEvent.click(replication.getByRole("button", { name: /^Lost writes after failover/ }));
-  await expectStart("failover-lost-writes", "mid", 30);
+  const links = within(await find("list", "Lessons")).getAllByRole("link");
+  expect(links).toHaveLength(12);
+  expect(links[2]).toHaveTextContent(/^Cache stampedes/);
+  expect(links[2]).toHaveAttribute("href", "#lesson/cache-stampedes");
 });
 
 test("a drill or a goal starts on the latest design, or on the chosen one", async () => {

@@ -1,25 +1,21 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
-import { createStore } from "zustand/vanilla";
 import home from "#src/editor/home/designs.module.css";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import { difficultyOf, formatConcepts } from "#src/features/interview/model/progress/concepts.ts";
 import { suggestQuestion } from "#src/features/interview/model/progress/progress.ts";
-import { interviewLengths } from "#src/features/interview/model/round/phases.ts";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { PastInterviews, type PastInterviewsProps } from "../history/past-interviews.tsx";
 import { type InterviewSetup, loadPreferences, persistPreferences } from "../start/interview-setup.ts";
 import { useStartQuestion } from "../start/use-start-question.ts";
-import { ExerciseList, type ExerciseListProps } from "./exercise-list.tsx";
+import { LessonList, type LessonListProps } from "./lesson-list.tsx";
 import { OwnDesignPractice, type OwnDesignPracticeProps } from "./own-design-practice.tsx";
 import styles from "./practice.module.css";
+import { practiceTabStore } from "./practice-tab.ts";
 import { QuestionList } from "./question-list.tsx";
 
-interface PracticeOverviewProps
-  extends PastInterviewsProps,
-    OwnDesignPracticeProps,
-    Pick<ExerciseListProps, "onExercise"> {
+interface PracticeOverviewProps extends PastInterviewsProps, OwnDesignPracticeProps, LessonListProps {
   /** The user's finished solo interviews, newest first. */
   readonly attempts: readonly StoredInterview[];
   /** Returns the link to a question's start dialog. With an empty ID, the user chooses or types the question. */
@@ -27,13 +23,10 @@ interface PracticeOverviewProps
   readonly onStart: (setup: InterviewSetup) => Promise<void>;
 }
 
-/** Outlives the page, so that the user returns from an exercise to the list of exercises. */
-const tabStore = createStore<"questions" | "exercises">(() => "questions");
-
-/** The Practice page: a suggestion, past interviews, and the lists of questions and exercises. */
+/** The Practice page: a suggestion, past interviews, and the lists of questions and lessons. */
 export function PracticeOverview(props: PracticeOverviewProps): ReactElement {
   const { interviews, attempts, hrefOf, setupHrefOf } = props;
-  const tab = useStore(tabStore);
+  const tab = useStore(practiceTabStore);
   const [preferences, setPreferences] = useState(loadPreferences);
   const start = useStartQuestion(props.onStart);
   const attemptedIds = attempts.map(({ recording }) => recording.question.id);
@@ -51,13 +44,10 @@ export function PracticeOverview(props: PracticeOverviewProps): ReactElement {
       onStart={(id) => start(id, preferences)}
     />
   );
-  const exercises = (
+  const lessons = (
     <>
+      <LessonList lessonHrefOf={props.lessonHrefOf} />
       <OwnDesignPractice designs={props.designs} onDrill={props.onDrill} onGoal={props.onGoal} />
-      <ExerciseList
-        onRepair={(id) => start(id, { ...preferences, minutes: interviewLengths[0] })}
-        onExercise={props.onExercise}
-      />
     </>
   );
   return (
@@ -91,10 +81,10 @@ export function PracticeOverview(props: PracticeOverviewProps): ReactElement {
         <Tabs
           label="Practice"
           value={tab}
-          onChange={(id) => tabStore.setState(id, true)}
+          onChange={(id) => practiceTabStore.setState(id, true)}
           tabs={[
             { id: "questions", label: "Interview questions", content: questions },
-            { id: "exercises", label: "Five-minute practice", content: exercises },
+            { id: "lessons", label: "Five-minute practice", content: lessons },
           ]}
         />
       </div>

@@ -1,0 +1,87 @@
+import { type ReactNode, useEffect } from "react";
+import { questionOf, questionTitle } from "#src/analysis/what-if/saved-questions.ts";
+import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
+import { keyBy, maxBy, maxOf } from "#src/core/util/collections.ts";
+import { TimelineChart } from "#src/editor/analysis-pane/what-if/impact-chart.tsx";
+import type { Session } from "#src/editor/session/session.ts";
+import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { simulate, useShownRun } from "#src/editor/shared/simulate.ts";
+import { SimulationStage } from "#src/editor/simulation-pane/simulation-stage.tsx";
+import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { playbackCommands, playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import type { Lesson } from "#src/features/interview/model/lessons/lesson.ts";
+import type { LessonRun } from "#src/features/interview/model/lessons/run-lesson.ts";
+import styles from "./lesson-stage.module.css";
+
+interface LessonStageProps {
+  readonly lesson: Lesson;
+  readonly before: LessonRun;
+  readonly after: LessonRun | undefined;
+}
+
+/** Puts the current run on the canvas, and shows its event over time below. */
+export function LessonStage({ lesson, before, after }: LessonStageProps): ReactNode {
+  const session = useSessionCommands();
+  const run = after ?? before;
+  useEffect(() => showRun(session, lesson, run), [session, lesson, run]);
+  if (lesson.event?.type === "simulation") return <LessonPlayer />;
+  if (lesson.event === undefined || before.impact === null) return null;
+  const metric = lesson.metrics.some(({ type }) => type === "backlog") ? "backlog" : "allFailedPerSecond";
+  const points = [before, run].flatMap(({ impact }) => impact?.timeline ?? []);
+  if (maxOf(points, (point) => point[metric], 0) < 1) return null;
+  return (
+    <div className={styles["stage"]}>
+      <TimelineChart
+        before={before.impact}
+        after={after?.impact ?? undefined}
+        labels={["Before", "With fix"]}
+        metric={metric}
+        isSpike={questionOf(lesson.event).type === "spike"}
+      />
+    </div>
+  );
+}
+
+function showRun(session: Session, { event }: Lesson, { design, marks }: LessonRun): void {
+  const change = diffDesigns(session.getStored(), design);
+  if (!isEmpty(change)) session.applyRemoteChange(change);
+  const title = event?.type === "scenario" ? questionTitle(design, questionOf(event)) : "";
+  const nodes = keyBy(marks, ({ node }) => node);
+  uiStore(session).set(blastRadiusSlice, nodes.size === 0 ? null : { title, nodes, cutEdges: new Set<string>() });
+  if (event?.type === "simulation") play(session);
+  refitDiagram(session);
+}
+
+/** Plays a minute in 12 seconds. */
+const playbackSpeed = 5;
+
+function play(session: Session): void {
+  const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  simulate(session, [], { speed: isStill ? "max" : playbackSpeed });
+}
+
+/** After the run, the canvas returns to the moment with the longest queue, so that the failure stays in view. */
+function LessonPlayer(): ReactNode {
+  const session = useSessionCommands();
+  const report = useShownRun((run) => run.report);
+  const isLive = useUi(playbackSlice, (playback) => playback.isLive);
+  const playback = playbackCommands(session);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it seeks once per run, and the user can then move on.
+  useEffect(() => {
+    if (report === null || isLive) return;
+    const worst = maxBy(report.series, ({ nodes }) => maxOf(nodes, (node) => node.offeredUtilization ?? 0, 0));
+    playback.seek(1000 * ((worst?.second ?? 0) + report.secondsPerPoint));
+  }, [report, isLive]);
+  return (
+    <SimulationStage>
+      <div className={styles["stage"]}>
+        <Button data-simulate-button onClick={() => play(session)}>
+          Watch again
+        </Button>
+      </div>
+    </SimulationStage>
+  );
+}

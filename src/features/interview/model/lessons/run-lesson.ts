@@ -1,0 +1,47 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { AnswerMark, TimedImpact } from "#src/core/results/what-if-answer.ts";
+import { buildLessonDesign } from "./build-lesson-design.ts";
+import type { Lesson, LessonFix } from "./lesson.ts";
+import { listMarks } from "./list-marks.ts";
+import { formatMetric, type Measurement, measureMetric } from "./measure-metric.ts";
+import { solveLesson } from "./solve-lesson.ts";
+
+export interface LessonRequest {
+  readonly lesson: Lesson;
+  /** Null runs the design as it is. */
+  readonly fix: LessonFix | null;
+  /** The default is the seed of the editor's simulations. */
+  readonly seed?: number;
+}
+
+export interface MetricResult extends Measurement {
+  readonly label: string;
+  /** Null if the metric isn't part of the goal. */
+  readonly goal: { readonly text: string; readonly isMet: boolean } | null;
+}
+
+export interface LessonRun {
+  readonly design: Design;
+  readonly metrics: readonly MetricResult[];
+  readonly meetsGoal: boolean;
+  /** The totals and the timeline of a scenario. */
+  readonly impact: TimedImpact | null;
+  /** The states that the canvas doesn't get from the analysis. */
+  readonly marks: readonly AnswerMark[];
+}
+
+/** Solves the lesson's design with a fix, and decides whether it meets the goal. */
+export function runLesson({ lesson, fix, seed = 1 }: LessonRequest): LessonRun {
+  const design = buildLessonDesign(lesson, fix);
+  const solution = solveLesson(design, lesson.event, seed);
+  const metrics = lesson.metrics.map((metric): MetricResult => {
+    const { label, atMost } = metric;
+    const measurement = measureMetric(solution, metric);
+    if (atMost === undefined) return { ...measurement, label, goal: null };
+    const limit = formatMetric(metric, atMost);
+    const goal = { text: atMost === 0 ? limit : `≤ ${limit}`, isMet: measurement.value <= atMost };
+    return { ...measurement, label, goal };
+  });
+  const meetsGoal = metrics.every(({ goal }) => goal === null || goal.isMet);
+  return { design, metrics, meetsGoal, impact: solution.answer?.impact ?? null, marks: listMarks(solution) };
+}
