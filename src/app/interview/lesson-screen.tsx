@@ -2,6 +2,8 @@ import { type ReactNode, useEffect, useState } from "react";
 import { findById } from "#src/core/util/collections.ts";
 import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
+import { hidesRisksSlice } from "#src/editor/shared/risks/use-risks.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
@@ -16,6 +18,7 @@ import { navigate } from "../route.ts";
 import { openAsNew } from "../services.ts";
 import { openMirrorSession } from "../sessions.ts";
 import { StatusScreen } from "../status-screen.tsx";
+import { prewarmAnalysisWorker } from "../workers/start-analysis-worker.ts";
 import { CanvasFrame } from "./canvas-frame.tsx";
 import { LessonStage } from "./lesson-stage.tsx";
 
@@ -54,6 +57,7 @@ function openLesson(
   onFailure: (reason: string) => void,
 ): () => void {
   const engine = createLessonEngine();
+  prewarmAnalysisWorker();
   let isClosed = false;
   let closeSession = (): void => {};
   void engine.call("run", { lesson, fix: null }).then((run) => {
@@ -61,6 +65,7 @@ function openLesson(
     if (!run.ok) return onFailure(run.problem);
     const { session, close } = openMirrorSession("lesson", run.value.design, "This design is read-only here");
     closeSession = close;
+    uiStore(session).set(hidesRisksSlice, true);
     const actions = createActionRegistry(sessionActions(session));
     onOpen({ lesson, engine, editor: { session, actions }, before: run.value });
   });
@@ -86,6 +91,7 @@ function LessonView({
   const [tried, setTried] = useState<ReadonlyMap<LessonFix, LessonRun>>(new Map());
   const after = chosen === null ? undefined : tried.get(chosen);
   const next = lessons[lessons.indexOf(lesson) + 1] ?? null;
+  const overlay = lesson.event?.type === "scenario" ? "lesson" : undefined;
 
   async function choose(fix: LessonFix | null): Promise<void> {
     setChosen(fix);
@@ -112,7 +118,7 @@ function LessonView({
           chosen={chosen}
           next={next}
           onChoose={(fix) => void choose(fix)}
-          onOpenInEditor={() => void openAsNew((after ?? before).design)}
+          onOpenInEditor={() => void openAsNew((after ?? before).design, overlay)}
           onNext={() => (next === null ? showLessons() : navigate({ screen: "lesson", id: next.id }))}
         />
       }

@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect } from "react";
 import { questionOf, questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
-import { keyBy, maxBy, maxOf } from "#src/core/util/collections.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { keyBy, maxOf } from "#src/core/util/collections.ts";
 import { TimelineChart } from "#src/editor/analysis-pane/what-if/impact-chart.tsx";
 import type { Session } from "#src/editor/session/session.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
@@ -50,8 +51,9 @@ function showRun(session: Session, { event }: Lesson, { design, marks }: LessonR
   if (!isEmpty(change)) session.applyRemoteChange(change);
   const title = event?.type === "scenario" ? questionTitle(design, questionOf(event)) : "";
   const nodes = keyBy(marks, ({ node }) => node);
-  uiStore(session).set(blastRadiusSlice, nodes.size === 0 ? null : { title, nodes, cutEdges: new Set<string>() });
+  // Even an empty set of marks hides the first limit, which would make a fixed design look broken.
   if (event?.type === "simulation") play(session);
+  else uiStore(session).set(blastRadiusSlice, { title, nodes, cutEdges: new Set<string>() });
   refitDiagram(session);
 }
 
@@ -63,18 +65,16 @@ function play(session: Session): void {
   simulate(session, [], { speed: isStill ? "max" : playbackSpeed });
 }
 
-/** After the run, the canvas returns to the moment with the longest queue, so that the failure stays in view. */
+/** After the run, the player returns to the last overload, so that the failure stays in view. */
 function LessonPlayer(): ReactNode {
   const session = useSessionCommands();
   const report = useShownRun((run) => run.report);
   const isLive = useUi(playbackSlice, (playback) => playback.isLive);
-  const playback = playbackCommands(session);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it seeks once per run, and the user can then move on.
   useEffect(() => {
-    if (report === null || isLive) return;
-    const worst = maxBy(report.series, ({ nodes }) => maxOf(nodes, (node) => node.offeredUtilization ?? 0, 0));
-    playback.seek(1000 * ((worst?.second ?? 0) + report.secondsPerPoint));
-  }, [report, isLive]);
+    const overload = report?.series.findLast(({ nodes }) => nodes.some(isOverloaded));
+    if (report === null || overload === undefined || isLive) return;
+    playbackCommands(session).seek(1000 * (overload.second + report.secondsPerPoint));
+  }, [session, report, isLive]);
   return (
     <SimulationStage>
       <div className={styles["stage"]}>

@@ -30,6 +30,11 @@ test("searchSettings finds a setting by its title or file key, before those whos
   expect(search("(((")).toEqual([]);
 });
 
+test.each(["stampede", "mutex", "single flight"])("a search for %s finds request coalescing", (query) => {
+  const found = searchSettings(catalog.get("cache")?.form ?? [], query);
+  expect(found[0]?.name).toBe("coalesceMisses");
+});
+
 test("summarizeSettings lists the values that are set, or else the settings", () => {
   const fields =
     catalog.get("service")?.form.filter(({ name }) => name === "mttrMinutes" || name === "mtbfHours") ?? [];

@@ -11,6 +11,9 @@ const noFindings: readonly Risk[] = [];
 
 const findingsOf = ({ report }: SessionState): readonly Risk[] => report?.risks ?? noFindings;
 
+/** Set it before the first analysis, on a screen that has no pane to explain a risk icon. */
+export const hidesRisksSlice = defineSlice<boolean>(() => false);
+
 /**
  * The findings that the editor shows. Some rules must solve a modified design, so their findings arrive late. To
  * prevent rows and counts from flickering on every edit, this holds the previous list until all checks finish.
@@ -31,7 +34,7 @@ export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
     show([...partial, ...earlier]);
   }
   session.store.subscribe((state, previous) => {
-    if (state.pendingRiskChecks === unchecked) return;
+    if (state.pendingRiskChecks === unchecked || uiStore(session).get(hidesRisksSlice)) return;
     if (findingsOf(state) === findingsOf(previous) && state.pendingRiskChecks === previous.pendingRiskChecks) return;
     if (state.pendingRiskChecks > 0 && state.report !== null) {
       partial = findingsOf(state);

@@ -23,7 +23,7 @@ export function buildLessonDesign(lesson: Lesson, fix: LessonFix | null): Design
   if (note !== undefined) throw new Error(note.message);
   const edited = fix === null ? read.value : withEdit(read.value, fix.edit);
   const placement = gridLayout(edited, { isContainer: kindDirectory.isContainer, target: canvasSize });
-  const scenarios = lesson.event?.type === "scenario" ? [{ id: lesson.id, effects: lesson.event.effects }] : [];
+  const scenarios = lesson.event?.type === "scenario" ? [{ id: "lesson", effects: lesson.event.effects }] : [];
   return {
     ...withPlacements(edited, placement),
     name: fix === null ? lesson.topic : `${lesson.topic}: ${fix.title}`,

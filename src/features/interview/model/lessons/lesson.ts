@@ -41,4 +41,4 @@ export type MetricSubject =
   /** Of the busiest of these nodes that the design has. */
   | { readonly type: "utilization"; readonly nodes: readonly string[] }
   | { readonly type: "hitRatio" | "peakRate" | "quorumMiss"; readonly node: string }
-  | { readonly type: "backlog" | "movedKeys" };
+  | { readonly type: "backlog" | "movedKeys" | "poolUtilization" };

@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { idsOf, maxBy } from "#src/core/util/collections.ts";
+import { findById, groupBy, idsOf, maxBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { buildLessonDesign } from "./build-lesson-design.ts";
 import type { Lesson } from "./lesson.ts";
@@ -67,7 +68,7 @@ test.each(simulated)("$id misses or meets its limit by a wide margin with any se
 });
 
 test("neither position nor length gives the right fix away", () => {
-  const byPosition = Map.groupBy(lessons, rightIndexOf);
+  const byPosition = groupBy(lessons, rightIndexOf);
   expect([0, 1, 2].map((index) => byPosition.get(index)?.length)).toEqual([4, 4, 4]);
   const longestIsRight = lessons.filter(
     ({ id, fixes }) => maxBy(fixes, ({ title }) => title.length)?.title === rightFixes[id],
@@ -82,6 +83,17 @@ test("a data store that serves stale reads is marked until a fix makes them curr
     );
     expect(causes.map(({ length }) => length)).toEqual([1, 0]);
   }
+});
+
+test("a full pool and a limiter that rejects requests are marked as such", () => {
+  const labelsOf = (id: string, fixIndex: number): readonly string[] => {
+    const lesson = required(findById(lessons, id), id);
+    return runLesson({ lesson, fix: lesson.fixes[fixIndex] ?? null }).marks.map(({ label }) => label);
+  };
+  expect(labelsOf("connection-pooling", 0)).toEqual(["Out of connections"]);
+  expect(labelsOf("connection-pooling", 2)).toEqual([]);
+  // It lets through 200 of the partner's 2,000 req/s.
+  expect(labelsOf("rate-limiting", 2)).toEqual(["Rejects 90%"]);
 });
 
 test("a setting that the text syntax can't read is an error", () => {

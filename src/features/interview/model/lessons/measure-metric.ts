@@ -4,7 +4,7 @@ import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
 import type { MetricSubject } from "./lesson.ts";
@@ -22,10 +22,11 @@ const formats: Readonly<Record<MetricSubject["type"], (value: number) => string>
   staleReads: formatShare,
   quorumMiss: formatShare,
   utilization: formatUtilization,
-  hitRatio: formatPercent,
+  poolUtilization: formatUtilization,
+  hitRatio: formatShare,
   peakRate: formatRateOf,
   backlog: count,
-  movedKeys: formatPercent,
+  movedKeys: formatShare,
 };
 
 export const formatMetric = ({ type }: MetricSubject, value: number): string => formats[type](value);
@@ -54,6 +55,8 @@ function readValue(solution: LessonSolution, metric: MetricSubject): number {
     }
     case "utilization":
       return maxOf(metric.nodes, (id) => utilizationOf(solution, id) ?? 0, 0);
+    case "poolUtilization":
+      return maxOf(report.edges, ({ connections }) => connections?.demandUtilization ?? 0, 0);
     case "hitRatio":
       return required(findById(report.nodes, metric.node)?.cache?.hitRatio, "hit ratio");
     case "peakRate": {

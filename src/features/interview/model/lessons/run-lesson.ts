@@ -26,7 +26,6 @@ export interface LessonRun {
   readonly meetsGoal: boolean;
   /** The totals and the timeline of a scenario. */
   readonly impact: TimedImpact | null;
-  /** The states that the canvas doesn't get from the analysis. */
   readonly marks: readonly AnswerMark[];
 }
 
@@ -43,5 +42,5 @@ export function runLesson({ lesson, fix, seed = 1 }: LessonRequest): LessonRun {
     return { ...measurement, label, goal };
   });
   const meetsGoal = metrics.every(({ goal }) => goal === null || goal.isMet);
-  return { design, metrics, meetsGoal, impact: solution.answer?.impact ?? null, marks: listMarks(solution) };
+  return { design, metrics, meetsGoal, impact: solution.answer?.impact ?? null, marks: listMarks(design, solution) };
 }

@@ -38,9 +38,9 @@ export const cacheStampedes: Lesson = {
   topic: "Cache stampedes",
   title: "The home page stalls again and again",
   situation:
-    "The home page gets 1,000 req/s, and is cached for 20 seconds. On a miss, the web server builds it with a database query that takes half a second.",
+    "The home page gets 1,000 req/s, and is cached for 15 seconds. On a miss, the web server builds it with a database query that takes half a second.",
   design: `Visitors (client) -> Web (service, x2, 2000 rps each)
-Web -> Cache (cache, x1, keys: 1, TTL 20s)
+Web -> Cache (cache, x1, keys: 1, TTL 15s)
 Web -> Database (postgres, concurrency: 40, 80 rps each, 500 ms, variability: 0): on miss
 journey Home: reads 1000/s { Visitors -> Web }`,
   event: { type: "simulation" },
@@ -50,8 +50,8 @@ journey Home: reads 1000/s { Visitors -> Web }`,
   ],
   fixes: [
     {
-      title: "Raise the TTL to 40 seconds",
-      edit: "Cache (TTL 40s)",
+      title: "Raise the TTL to 30 seconds",
+      edit: "Cache (TTL 30s)",
       why: "The page expires less often, but each expiry is as bad as before. Every request that arrives before the first query finishes also misses, and starts the same query.",
     },
     {
@@ -77,7 +77,12 @@ export const consistentHashing: Lesson = {
 Router -> Node 1 (key-value-store, x1, 10000 rps each), Node 2 (key-value-store, x1, 10000 rps each)
 Router -> Node 3 (key-value-store, x1, 10000 rps each), Node 4 (key-value-store, x1, 10000 rps each)`,
   metrics: [
-    { type: "utilization", nodes: ["node-1", "node-2", "node-3", "node-4"], label: "Busiest node", atMost: 0.8 },
+    {
+      type: "utilization",
+      nodes: ["node-1", "node-2", "node-3", "node-4"],
+      label: "Busiest node's utilization",
+      atMost: 0.8,
+    },
     { type: "movedKeys", label: "Keys moved by a new node", atMost: 0.25 },
     { type: "failed", label: "Failed requests" },
   ],

@@ -43,6 +43,7 @@ export const connectionPooling: Lesson = {
 API -> Database (postgres, concurrency: 64, 3200 rps each, 20 ms, maxConnections: 100): (connection pool: 5)`,
   metrics: [
     { type: "failed", label: "Failed requests", atMost: 0.01 },
+    { type: "poolUtilization", label: "Pool utilization" },
     { type: "utilization", nodes: ["database"], label: "Database utilization" },
   ],
   fixes: [
@@ -71,7 +72,7 @@ export const replicas: Lesson = {
   topic: "Replicas and lag",
   title: "Users don't see their own edits",
   situation:
-    "Writes go to the primary, and all reads go to its replicas. After users save their profile, the page reloads at once, and often shows the old one.",
+    "Writes go to the primary, and all reads go to its replicas. After users save their profile, the page reloads at once, and shows the old one.",
   design: `Users (client) -> API (service, x6, 2000 rps each)
 API -> Primary (postgres, 4000 rps each), Replicas (read-replica, x3, 4000 rps each)
 Primary => Replicas: networkMs=30
@@ -114,7 +115,11 @@ API -> Router (shard-router, 50000 rps each, keys: 1000000, keySkew: 1.8)
 Router -> Shard 1 (shard, 4000 rps each), Shard 2 (shard, 4000 rps each), Shard 3 (shard, 4000 rps each)`,
   metrics: [
     { type: "failed", label: "Failed requests", atMost: 0.01 },
-    { type: "utilization", nodes: ["shard-1", "shard-2", "shard-3", "shard-4", "shard-5"], label: "Busiest shard" },
+    {
+      type: "utilization",
+      nodes: ["shard-1", "shard-2", "shard-3", "shard-4", "shard-5"],
+      label: "Busiest shard's utilization",
+    },
   ],
   fixes: [
     {

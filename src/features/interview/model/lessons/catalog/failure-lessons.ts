@@ -5,11 +5,11 @@ export const circuitBreakers: Lesson = {
   topic: "Circuit breakers and retries",
   title: "An optional feature takes down the page",
   situation:
-    "Product pages show recommendations, but can load without them. Each page blocks a web thread until its calls return. Calls time out after 1 second. For two minutes, the recommendation service hangs.",
+    "Product pages show recommendations, but can load without them. Each page blocks a web thread until its calls return. Calls time out after 1 second. For ten minutes, the recommendation service hangs.",
   design: `Shoppers 400/s read only -> Web (service, x2, concurrency: 50, 2000 rps each, 25 ms, holdsWorkerWhileWaiting: true, queueLimit: 100)
 Web -> Products DB (postgres, 5000 rps each)
 Web -> Recommendations (service, x2, 1000 rps each, 20 ms): optional, timeout 1s`,
-  event: { type: "scenario", effects: [{ type: "slow", target: "recommendations", amount: 500, forMs: 120_000 }] },
+  event: { type: "scenario", effects: [{ type: "slow", target: "recommendations", amount: 500, forMs: 600_000 }] },
   metrics: [{ type: "failed", label: "Failed page loads", atMost: 0.05 }],
   fixes: [
     {
