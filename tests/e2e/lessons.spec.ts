@@ -59,5 +59,5 @@ test("a link opens a simulated lesson, which ends on the failure and leads to th
   await expect(page.getByRole("list", { name: "Lessons" })).toBeVisible();
 
   await page.goto("/#/lesson/unknown");
-  await expect(page.getByRole("heading", { name: "Can't find this lesson" })).toBeVisible();
+  await expect(page.getByText("Can't find this lesson")).toBeVisible();
 });

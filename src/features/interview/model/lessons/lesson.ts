@@ -35,10 +35,10 @@ export type LessonMetric = MetricSubject & { readonly label: string; readonly at
 
 /** Journeys and nodes are IDs. */
 export type MetricSubject =
-  /** Of all journeys, unless one is given. */
+  /** Counts all journeys, unless one is given. */
   | { readonly type: "failed"; readonly journey?: string }
   | { readonly type: "p99" | "staleReads"; readonly journey: string }
-  /** Of the busiest of these nodes that the design has. */
+  /** The busiest node counts. A node that only a fix adds is skipped until then. */
   | { readonly type: "utilization"; readonly nodes: readonly string[] }
   | { readonly type: "hitRatio" | "peakRate" | "quorumMiss"; readonly node: string }
   | { readonly type: "backlog" | "movedKeys" | "poolUtilization" };

@@ -7,8 +7,8 @@ import { planDesignRun } from "#src/analysis/metrics/simulation/simulate-design.
 import { totalArrivalRate } from "#src/analysis/metrics/simulation/total-arrival-rate.ts";
 import { refineMetrics } from "#src/analysis/report/refined-report.ts";
 import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
-import { analysisWithEffects } from "#src/analysis/what-if/scenario-analysis.ts";
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
+import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -26,7 +26,7 @@ export interface LessonSolution {
 }
 
 export function solveLesson(design: Design, event: LessonEvent | undefined, seed: number): LessonSolution {
-  const analysis = valueOrThrow(analysisWithEffects(design, catalog, []));
+  const { analysis } = valueOrThrow(variantOrProblems({ design, catalog }, {}, 1));
   const state = { design, catalog, whatIfEffects: [], analysis, report: reportAt(analysis, 1, { pathsOf: [] }) };
   if (event === undefined) return { report: refineMetrics(state).metrics() };
   if (event.type === "simulation") return { report: state.report, simulation: simulate(state, seed) };

@@ -60,7 +60,7 @@ Shoppers -> Rate limiter (rateLimitPerSecond: 900, burst: 100) -> API
 Partner -> Rate limiter
 journey Shop { Shoppers -> Rate limiter -> API -> Catalog DB }
 journey Sync { Partner -> Rate limiter -> API -> Catalog DB }`,
-      why: "One shared limit protects the database, but it doesn't know who caused the overload. The partner sends most of the requests, so it takes most of the quota, and shoppers are rejected at the same rate.",
+      why: "One shared limit protects the database, but it doesn't know who caused the overload. The partner sends most of the requests, so it takes most of the quota, and a shopper is as likely to be rejected as the script.",
     },
     {
       title: "Double the API instances",
