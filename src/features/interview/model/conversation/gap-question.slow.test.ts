@@ -69,7 +69,7 @@ test("a risk follows the requirements, and a change to the diagram closes it", (
   expect(rankGaps(evaluation, "mid").filter(({ title }) => /timeout|quota/.test(title))).toEqual([]);
   const queued = `${front}Payment service ~> Payment queue -> Payment worker -> Stripe, Seats DynamoDB`;
   expect(check(queued).isClosed).toBe(true);
-  expect(asked.worked).toMatch(/To show that in the diagram, .* behind a queue\.$/);
+  expect(asked.worked).toMatch(/To fix it, .* behind a queue\.$/);
   expect(check(`${front}Payment service -> Stripe`).text).toBe("Describe your fix, or draw it.");
   const replyAfter = (value: string) =>
     transcriptOf(appendSteps(shop, { type: "asked", asked }, { type: "answered", asked: asked.id, value })).at(-1);
