@@ -37,6 +37,7 @@ export function createSession(options: SessionOptions): Session {
   const listeners = new Set<ChangeListener>();
   const lockListeners = new Set<() => void>();
   const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
+  const mutedTopics = new Set<NoticeTopic>();
   let noticeCount = 0;
 
   const initialDesign = withCurrentProducts(options.design);
@@ -142,6 +143,7 @@ export function createSession(options: SessionOptions): Session {
   });
 
   function notify(tone: "info" | "problem", text: string, action?: NoticeAction, topic?: NoticeTopic): void {
+    if (topic !== undefined && mutedTopics.has(topic)) return;
     noticeCount += 1;
     setState({ notice: { serial: noticeCount, tone, text, ...(action && { action }), ...(topic && { topic }) } });
   }
@@ -324,6 +326,10 @@ export function createSession(options: SessionOptions): Session {
           : { redaction, sizedDesign, load: 1, ...redactMetrics(redaction, nodeMetrics) },
       );
       analysis.designChanged();
+    },
+    muteNotices(topic) {
+      mutedTopics.add(topic);
+      return () => void mutedTopics.delete(topic);
     },
     explain: (explained) => setState({ explainedMetric: explained }),
     setWhatIfEffects(effects) {

@@ -267,6 +267,8 @@ export interface Session {
   showPage(page: PanePage): void;
   setMetricsVisibility(choice: MetricsVisibility): void;
   setRedaction(redaction: SessionState["redaction"], sizedDesign?: Design | null): void;
+  /** Drops the notices on a topic, until the returned function is called. */
+  muteNotices(topic: NoticeTopic): () => void;
   explain(metric: MetricReference | null): void;
   /** Analyzes the design with these what-if effects. An empty list clears the what-if. */
   setWhatIfEffects(effects: readonly ScenarioEffect[]): void;

@@ -33,6 +33,7 @@ export function startCanvasSync(session: Session, log: InterviewLog, evaluator: 
   }
 
   const cleanups = [
+    session.muteNotices("guess-changed"),
     evaluator.store.subscribe(({ evaluation }, before) => evaluation !== before.evaluation && sync()),
     log.store.subscribe(({ round }, before) => round !== before.round && sync()),
   ];

@@ -64,6 +64,7 @@ export function startConsole(
   }
 
   const cleanups = [
+    session.muteNotices("guess-changed"),
     showEvaluatedValues(session, evaluator),
     log.store.subscribe(({ round }, before) => round !== before.round && continueDeepDive()),
     evaluator.store.subscribe(() => void updatePrompts()),
