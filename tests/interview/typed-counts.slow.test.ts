@@ -27,7 +27,7 @@ function analyze(posts: string) {
   const analyzed = required(analyzeRequest({ design, question, spec }), "analysis");
   const conditions = evaluateConditions(analyzed, question, spec, "senior");
   const resultOf = (id: string) => conditions.find((condition) => condition.id === id)?.result;
-  return { analyzed, conditions, resultOf, failures: prepareCurveballs(analyzed, question) };
+  return { analyzed, conditions, resultOf, failures: prepareCurveballs(analyzed, { design, question, spec }) };
 }
 
 const { analyzed, conditions, resultOf, failures } = analyze("Posts postgres with a standby");

@@ -26,11 +26,14 @@ export async function startCurrentRecording(id?: string): Promise<Recording> {
 }
 
 /** Adds text syntax to a design, as quick add does. */
-export function drawOn(design: Design, text: string): Design {
+export const drawOn = (design: Design, text: string): Design => inferTraffic(drawOnly(design, text));
+
+/** Adds text syntax to a design, and leaves the guesses to the editor. */
+export function drawOnly(design: Design, text: string): Design {
   const { drawn } = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes });
   const outcome = upsertRecords(design, { records: drawn, kinds: kindDirectory });
   if (!outcome.ok) throw new Error(outcome.problem.message);
-  return inferTraffic(outcome.value);
+  return outcome.value;
 }
 
 export const appendDrawing = (recording: Recording, text: string): Recording =>

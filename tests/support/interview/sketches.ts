@@ -19,6 +19,15 @@ export function sketchText(questionId: string, variant: "textbook" | "poor" | "s
   return text.replace('"CLIENT"', [...spec.nodes.keys()].map((id) => `"${nodeName(spec, id)}"`).join(", "));
 }
 
+/** Returns every sketch that answers one question. */
+export function listSketches(): readonly Readonly<Record<"title" | "questionId" | "text", string>>[] {
+  return sections.slice(1).flatMap((section) => {
+    const [title = "", ...lines] = section.split("\n");
+    const [questionId = ""] = title.split(" ");
+    return questionId === "any" ? [] : { title, questionId, text: lines.join("\n") };
+  });
+}
+
 /** Draws a sketch on the question's initial design, which already has the clients and journeys. */
 export function drawSketch(text: string, spec: Design): Design {
   const clients = [...spec.nodes.keys()].map((id) => `"${nodeName(spec, id)}" (client)\n`);

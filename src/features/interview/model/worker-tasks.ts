@@ -1,6 +1,7 @@
 import { prepareFailure } from "./curveballs/prepare-curveballs.ts";
 import { analyzeRecording } from "./evaluation/analyze-recording.ts";
 import { evaluateDesign } from "./evaluation/evaluate-design.ts";
+import { hintRepair } from "./evaluation/failures/find-repair.ts";
 import { generatePrompts } from "./follow-ups/generate-prompts.ts";
 import { designToQuestion } from "./goals/design-to-question.ts";
 import { openInterviewFile } from "./recording/open-interview-file.ts";
@@ -14,6 +15,7 @@ export const interviewTasks = {
   look: evaluateDesign,
   provoke: generatePrompts,
   failure: prepareFailure,
+  repair: hintRepair,
   study: analyzeRecording,
   report: buildInterviewReport,
   reference: compareWithReference,

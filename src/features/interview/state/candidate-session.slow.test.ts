@@ -13,6 +13,7 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { transcriptOf } from "#src/features/interview/model/conversation/transcript.ts";
 import { genericFailure } from "#src/features/interview/model/curveballs/generic-failures.ts";
+import { throwCurveballEvents } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { deepDiveQuestion } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -28,11 +29,12 @@ import { phaseSpansUntil, roundOf } from "#src/features/interview/model/round/in
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import { interviewTasks } from "#src/features/interview/model/worker-tasks.ts";
 import { node, openSession } from "#tests/support/editor/session.ts";
-import { confirmAllPaths, drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
+import { confirmAllPaths, drawOn, drawOnly, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { joinRoute } from "../model/routes/correct-route.ts";
 import { startCandidateSession } from "./candidate-session.ts";
 import { openInterviewLog } from "./interview-log.ts";
+import { evaluationRequest } from "./live-evaluator.ts";
 import { nextHint } from "./next-hint.ts";
 import type { InterviewEngine } from "./ports.ts";
 
@@ -171,8 +173,9 @@ test("a save that fails on a full disk is reported and retried", async () => {
 const seconds = (count: number) => vi.advanceTimersByTimeAsync(count * 1000);
 const branching = { ...current, question: (await fetchQuestion("url-shortener")) ?? current.question };
 
-const soundSketch = "Browsers -> lb -> api -> redis, dynamodb\napi ~> kafka -> click worker -> clickhouse";
-const sketchWithGaps = "Browsers -> lb -> api -> redis, dynamodb";
+/** The labels state the key ideas, so the interviewer doesn't ask about them. */
+const sketchWithGaps = "Browsers -> lb -> api -> redis: hot links\napi -> dynamodb: partitioned by short code";
+const soundSketch = `${sketchWithGaps}\napi ~> kafka -> click worker -> clickhouse`;
 
 /** Starts the deep dives on a sketch whose routes aren't confirmed yet. */
 function startDeepDives(recording: Recording, sketch = soundSketch) {
@@ -199,9 +202,9 @@ function startDeepDives(recording: Recording, sketch = soundSketch) {
   return { ...started, draw, open, confirm, answerUntil, questionKinds };
 }
 
-const topic = ["deep-dive", "approach", "branch"];
+const topic = ["deep-dive", "approach", "branch", "comparison"];
 
-test("waits for the routes, opens with a gap, and asks more than two topics and three failures only on request", async () => {
+test("waits for the routes, opens with a gap, and asks a third topic of an older plan only on request", async () => {
   const { open, confirm, answerUntil, questionKinds, practice } = startDeepDives(
     { ...branching, seenQuestions: [] },
     sketchWithGaps,
@@ -210,7 +213,7 @@ test("waits for the routes, opens with a gap, and asks more than two topics and 
   expect([open(), practice.interviewer.store.getState().blocker]).toEqual([null, expect.stringMatching(/^Confirm/)]);
   await confirm();
   await answerUntil();
-  expect(questionKinds()).toEqual(["gap", ...topic, "forecast", ...topic, "forecast", "forecast"]);
+  expect(questionKinds()).toEqual(["gap", ...topic, "forecast", ...topic, "forecast"]);
   await practice.interviewer.request("topic");
   expect(open()?.id).toBe(`deep-dive ${deepDivesOf(branching.question)[2]?.id}`);
 });
@@ -221,7 +224,7 @@ test("an older interview that's under way gets no gap, and keeps its three topic
   const { confirm, answerUntil, questionKinds } = startDeepDives(running, sketchWithGaps);
   await confirm();
   await answerUntil();
-  expect(questionKinds()).toEqual([1, 2, 3].flatMap(() => [...topic, "forecast"]));
+  expect(questionKinds()).toEqual([...topic, "forecast", ...topic, "forecast", ...topic]);
 });
 
 test("asks prose questions if no topic branches, and none while a person leads", async () => {
@@ -272,11 +275,24 @@ test("continues a stored interview that stopped in a form, and shows what was ty
   expect(questionKinds()).toEqual(["forecast", "deep-dive"]);
 });
 
-test("a fix waits for confirmed routes, and revealed metrics use the sized design", async () => {
-  const { add, logged, session, state, draw, confirm, answerUntil } = startDeepDives(branching);
+/** Starts a surge, which a stored solo interview can still have, and skips its prediction. */
+async function startSurge() {
+  const started = startDeepDives(branching);
+  const { add, logged, confirm, practice } = started;
   await confirm();
-  await answerUntil("forecast on-tv");
-  add({ type: "answered", asked: "forecast on-tv", value: null });
+  const { curveballs } = interviewTasks.provoke(evaluationRequest(practice.log));
+  const surge = required(
+    curveballs.find(({ curveball }) => curveball.id === "viral"),
+    "surge",
+  );
+  for (const event of throwCurveballEvents(surge, logged().round)) add(event);
+  add({ type: "answered", asked: "forecast viral", value: null });
+  await seconds(1);
+  return started;
+}
+
+test("a fix waits for confirmed routes, and revealed metrics use the sized design", async () => {
+  const { add, logged, session, state, draw, confirm } = await startSurge();
   await seconds(100);
   // The inspector shows the counts that the failure uses, although the metrics stay hidden.
   expect(state().redaction).toEqual([]);
@@ -295,19 +311,17 @@ test("a fix waits for confirmed routes, and revealed metrics use the sized desig
 });
 
 test("a fix counts if the failure ends while the fix is being checked", async () => {
-  const { add, logged, session, draw, confirm, answerUntil } = startDeepDives(branching);
-  await confirm();
-  await answerUntil("forecast on-tv");
+  const { add, logged, session, draw } = await startSurge();
   add({ type: "lead", isLed: true });
   const { call } = engine;
   vi.spyOn(engine, "call").mockImplementationOnce(async (name, request) => {
-    add({ type: "over", ball: "on-tv" });
+    add({ type: "over", ball: "viral" });
     return call(name, request);
   });
   draw("api x400 -> memcached x40\nredis x40");
   session.run("Add", joinRoute, { journeyId: "redirect", edgeId: "api-to-memcached" });
   await seconds(1);
-  expect(logged().round.curveballs.get("on-tv")).toMatchObject({
+  expect(logged().round.curveballs.get("viral")).toMatchObject({
     endedAtMs: expect.any(Number),
     recoveredAtMs: expect.any(Number),
   });
@@ -332,7 +346,7 @@ test("hints stay on one problem until its solution, and end with an explanation"
   expect(hint).toBe("I have nothing to add about the diagram.");
 });
 
-test("a failure's first hint lists the repairs, and its second is the solution", async () => {
+test("a failure's first hint says what to draw, and its second adds the idea", async () => {
   const { add, session, state, practice } = startPractice(current);
   session.run("Draw", (design) => succeed(drawOn(design, "Browsers -> api -> postgres")), null);
   const failure = {
@@ -342,9 +356,28 @@ test("a failure's first hint lists the repairs, and its second is the solution",
   add({ type: "curve-ball", ball: failure, effects: [{ type: "down", target: "postgres" }] });
   await vi.advanceTimersByTimeAsync(1000);
   const first = await nextHint(state().design, practice);
-  expect(first).toMatchObject({ item: "ball any-store", level: 1, text: expect.stringContaining("with a replica") });
+  expect(first).toMatchObject({
+    item: "ball any-store",
+    level: 1,
+    text: expect.stringContaining("Connect PostgreSQL to PostgreSQL replica."),
+  });
   if (typeof first !== "string") add(first);
-  expect(await nextHint(state().design, practice)).toMatchObject({ level: 3, text: "Replicate it." });
+  expect(await nextHint(state().design, practice)).toMatchObject({
+    level: 3,
+    text: expect.stringMatching(/^Replicate it\. Replicate PostgreSQL/),
+  });
+});
+
+test("an edit that changes a guess shows a notice only after the interview", () => {
+  const { session, state, practice } = startPractice(current);
+  const draw = (text: string) => session.run("Draw", (design) => succeed(drawOnly(design, text)), null);
+  draw("Browsers -> api -> postgres");
+  draw("api -> redis");
+  expect(state().notice).toBeNull();
+  practice.close();
+  session.undo();
+  draw("api -> redis");
+  expect(state().notice?.topic).toBe("guess-changed");
 });
 
 test("the editor stores an interviewer's route once, and undo removes it before its connections", () => {

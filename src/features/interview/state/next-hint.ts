@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { findQuestionGap } from "#src/features/interview/model/conversation/gap-question.ts";
 import { findOpenGap, findUnansweredQuestion } from "#src/features/interview/model/conversation/script.ts";
 import { deepDiveIdOf } from "#src/features/interview/model/deep-dives/branches.ts";
@@ -15,6 +16,7 @@ import {
 } from "#src/features/interview/model/hints/hints.ts";
 import type { Round } from "#src/features/interview/model/round/interview-round.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
+import { currentSpec } from "#src/features/interview/model/round/requirement-changes.ts";
 import type { CandidateSession } from "./candidate-session.ts";
 import { evaluationRequest } from "./live-evaluator.ts";
 
@@ -31,14 +33,18 @@ export async function nextHint(
     if (dive === undefined) return "Follow the request through your diagram, and ask what each step waits for.";
     return nextOf(deepDiveHints(dive), round);
   }
-  const curveball = findActiveCurveball(round)?.curveball;
-  if (curveball?.repair) {
-    const item = `ball ${curveball.id}`;
+  const thrown = findActiveCurveball(round);
+  if (thrown?.curveball.repair) {
+    const { id, repair } = thrown.curveball;
     const result = evaluator.store.getState().evaluation?.curveball;
-    if (result?.id !== curveball.id) return "I'm still checking your design. Ask again in a moment.";
+    if (result?.id !== id) return "I'm still checking your design. Ask again in a moment.";
     if (result.holds) return "Your design already handles this.";
-    if (result.advice && nextHintLevel(round, item) === 1) return { type: "hint", item, level: 1, text: result.advice };
-    return { type: "hint", item, level: solutionLevel, text: curveball.repair.idea };
+    const request = evaluationRequest(log, design);
+    const active = { ...thrown, spec: currentSpec(request.spec, round) };
+    const advice = valueOrNull(await engine.call("repair", { ...request, active }))?.text ?? result.advice;
+    const item = `ball ${id}`;
+    if (advice && nextHintLevel(round, item) === 1) return { type: "hint", item, level: 1, text: advice };
+    return { type: "hint", item, level: solutionLevel, text: joinNonEmpty([repair.idea, advice], " ") };
   }
 
   const paths = listPaths(recording, design, round);

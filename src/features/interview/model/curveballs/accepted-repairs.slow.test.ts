@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { appendDrawing, confirmAllPaths, drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
-import { eventsFor, recoveryOf } from "#tests/support/interview/failures.ts";
+import { eventsFor, hintOf, recoveryOf } from "#tests/support/interview/failures.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
@@ -40,15 +40,17 @@ test.each([
   expect(after("tracking-down", edit)).toMatchObject({ holds, found: expect.stringContaining(reason) });
 });
 
-test("the hint for a provider's outage suggests a second provider", () => {
-  expect(recoveryOf(request, eventOf("payments-down")).advice).toMatch(/^Connect the caller of Stripe to a second/);
+test("the hint continues a repair that's half drawn", () => {
+  const hint = hintOf(request, eventOf("tracking-down"), drawOn(design, "lb -> backup websocket gateway"));
+  expect(hint).toBe("Draw a fallback for WebSocket gateway. Connect Tracking worker to Backup WebSocket gateway.");
 });
 
-test("a surge states the count that it uses, until the candidate types a higher one", () => {
-  const raised = "Auth service from 6 to 17";
-  expect(eventOf("final").prediction?.text).toMatch(new RegExp(`70% utilization on 17 instances.*${raised}`));
-  expect(after("final", "auth service x10").found).toContain("Auth service from 10 to 17");
-  expect(after("final", "auth service x20").found).not.toContain("Auth service from");
+test("a surge overloads no stateless component, even one with a typed count", () => {
+  const { marks = [], found } = recoveryOf(request, eventOf("final"));
+  const overloaded = marks.filter(({ role }) => role === "cause").map(({ node }) => design.nodes.get(node)?.kind);
+  expect(overloaded).not.toContain("service");
+  expect(marks).toContainEqual(expect.objectContaining({ node: "auth-service", role: null }));
+  expect(`${eventOf("final").prediction?.text} ${found}`).not.toMatch(/\d instances|Auth service/);
 });
 
 const outageId = "payments-down";

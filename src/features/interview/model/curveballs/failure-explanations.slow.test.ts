@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { confirmAllPaths, drawOn, startCurrentRecording } from "#tests/support/interview/confirm.ts";
-import { eventsFor, outcomesOf, recoveryOf } from "#tests/support/interview/failures.ts";
+import { eventsFor, hintOf, outcomesOf, recoveryOf } from "#tests/support/interview/failures.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
 import { impacts } from "../questions/curveball-schema.ts";
@@ -37,12 +37,12 @@ Customers -> WebSocket gateway`;
 const tickets = "Fans -> Server -> Seats DB, Stripe\nSeats DB => Seats replica";
 
 test("an async replica fails requests until its failover, and loses writes that can't be lost", async () => {
-  const { event, result, after } = await prepare("ticket-booking", tickets, "holds-down");
+  const { event, request, result, after } = await prepare("ticket-booking", tickets, "holds-down");
   expect([outcomesOf(event), result.holds]).toEqual([["loses-data", "failover"], false]);
   expect(result.found).toMatch(
-    /^60,000 “Hold seats” requests fail during the 1\smin failover.*\(4 in total\).*can't be lost/,
+    /^“Hold seats” gets 60,000 errors during the 1\smin failover.*\(4 in total\).*can't be lost/,
   );
-  expect(result.advice).toContain("“Seats DB with a standby”");
+  expect(hintOf(request, event)).toContain("Label the connection from Seats DB to Seats replica “synchronous”.");
   expect(after("Seats DB with a standby")).toMatchObject({ holds: true, found: expect.stringContaining("60,000") });
 });
 
@@ -71,18 +71,16 @@ test("a second bucket is a repair only if it gets the photos", async () => {
 test("a cache's misses fail while its database is down, but the event can accept that", async () => {
   const { event, result } = await prepare("social-feed", feed, "profiles-down");
   expect([outcomesOf(event), result.holds]).toEqual([["fails", "nothing"], true]);
-  expect(result.found).toMatch(/^\d+% of “Open a profile” requests fail.*Only cache misses are affected/);
+  expect(result.found).toMatch(/^\d+% of “Open a profile” requests fail.*only its cache misses/);
 });
 
 test("a gateway outage covers every instance, and following its advice repairs it", async () => {
-  const { event, result, after } = await prepare("food-delivery", delivery, "tracking-down");
+  const { event, request, result, after } = await prepare("food-delivery", delivery, "tracking-down");
   expect(event.curveball.says).toContain("every instance, in every zone");
   expect(outcomesOf(event)).toEqual(["stalls", "fails"]);
   expect(result.found).toContain("This work can't wait");
-  expect(after("WebSocket gateway x20")).toMatchObject({
-    holds: false,
-    advice: expect.stringMatching(/every instance.*Backup WebSocket gateway/),
-  });
+  expect(after("WebSocket gateway x20").holds).toBe(false);
+  expect(hintOf(request, event)).toContain("Connect Tracking service and Customers to Backup WebSocket gateway.");
   expect(after("Customers, Tracking service -> Backup WebSocket gateway").holds).toBe(true);
 });
 

@@ -1,8 +1,20 @@
 import type { Curveball, Effect } from "../questions/question.ts";
 
+const genericPrefix = "any-";
+
+export const isGeneric = ({ id }: Curveball): boolean => id.startsWith(genericPrefix);
+
 /** Builds a failure that works with any question. `says` is generated if it hits one component. */
 export function genericFailure(id: string, effect: Effect, idea: string, says = ""): Curveball {
-  return { id: `any-${id}`, phase: "deepen", says, expects: [], effects: [effect], accepts: "delay", repair: { idea } };
+  return {
+    id: genericPrefix + id,
+    phase: "deepen",
+    says,
+    expects: [],
+    effects: [effect],
+    accepts: "delay",
+    repair: { idea },
+  };
 }
 
 export const genericIdeas = {

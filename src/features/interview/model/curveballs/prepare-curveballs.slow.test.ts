@@ -23,7 +23,6 @@ const idsOf = (some: readonly PreparedCurveball[]) => some.map(({ curveball }) =
 test.each([
   ["lock-down", "stalls", /^Now Driver lock goes down\. What happens to “Request a ride”, as you drew it\?$/],
   ["slow-maps", "slow", /SLO is 1\ss\. What happens to “Get a fare estimate”/],
-  ["storm", "fails", /only autoscaling adds more\. \w+ service normally runs at \d+% utilization on \d+ instances/],
 ])("%s: the prediction is %s, and the check fails for the same reason", (id, outcome, asks) => {
   const event = eventOf(id);
   const { holds, found } = recoveryOf(request, event);
@@ -40,7 +39,6 @@ test.each([
   ["slow-maps", "Ride service -> Mapbox", true],
   ["slow-maps", "Ride service -> Route cache", true],
   ["slow-maps", "Ride service x50", false],
-  ["storm", "Ride service x50", true],
 ])("%s is repaired by `%s`: %s", (id, edit, holds) => {
   const result = recoveryOf(request, eventOf(id), drawOn(request.design, edit));
   expect(result.holds, result.found).toBe(holds);
@@ -61,18 +59,27 @@ test("generic failures replace the events whose roles the design lacks", () => {
   expect(idsOf(eventsFor({ ...request, design })).slice(0, 3)).toEqual(["any-store", "any-slow", "storm"]);
 });
 
-test("a second attempt gets three failures that the first didn't have", () => {
+const live = { ...roundOf([]), isLed: true };
+
+test("a solo interview gets the fair failures, least seen first, and no surge or new requirement", () => {
+  const solo = (seenCurveballs: readonly string[]) =>
+    idsOf(nextCurveballs(events, roundOf([]), { seenCurveballs, seenQuestions: [] }));
+  expect(solo([])).toEqual(["lock-down", "slow-maps"]);
+  expect(solo(["lock-down"])).toEqual(["slow-maps", "lock-down"]);
+});
+
+test("a second live attempt gets three failures that the first didn't have", () => {
   const mainEvents = (seenCurveballs: readonly string[]) =>
-    nextCurveballs(events, roundOf([]), { seenCurveballs, seenQuestions: [] }).slice(0, 3);
+    nextCurveballs(events, live, { seenCurveballs, seenQuestions: [] }).slice(0, 3);
   const first = mainEvents([]);
-  expect(first).toEqual(events.slice(0, 3));
+  expect(idsOf(first)).toEqual(["lock-down", "slow-maps", "storm"]);
   const second = mainEvents(idsOf(first));
   expect(second.filter((event) => event.prediction !== null && !first.includes(event))).toHaveLength(3);
 });
 
-test("an older recording gets the authored main events, and then the least seen", () => {
+test("an older live recording gets the authored main events, and then the least seen", () => {
   const seenCurveballs = ["lock-down", "faster-updates"];
-  const order = idsOf(nextCurveballs(events, roundOf([]), { ...recording, seenCurveballs }));
+  const order = idsOf(nextCurveballs(events, live, { ...recording, seenCurveballs }));
   expect([order[0], order.at(-1)]).toEqual(seenCurveballs);
 });
 

@@ -4,20 +4,24 @@ import { findById, joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type AnalysisRequest, analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
+import { findUnreturnedResult } from "../evaluation/evaluate-recovery.ts";
 import { assessImpact, solveFailure } from "../evaluation/failures/assess-impact.ts";
+import { findRepair } from "../evaluation/failures/find-repair.ts";
 import { findTargets, hasStandby, hitsOne, nodesOn, pathsOf, targetsOf } from "../evaluation/failures/find-targets.ts";
 import { matchNodes } from "../evaluation/match-nodes.ts";
 import { isJourneyConnected } from "../evaluation/node-queries.ts";
 import { type Impact, impacts } from "../questions/curveball-schema.ts";
-import type { Curveball, Question } from "../questions/question.ts";
+import type { Curveball } from "../questions/question.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { describeFailure, describeGivens } from "./describe-failure.ts";
 import { genericFailure, genericFailures, genericIdeas } from "./generic-failures.ts";
+import { isPredictable } from "./is-predictable.ts";
 import { mainEventCount, type PreparedCurveball, predictionId } from "./throw-curveball.ts";
 
+/** The first option excludes the others, so that it isn't true of every request that succeeds. */
 const options: Readonly<Record<Impact, string>> = {
-  nothing: "It keeps working",
+  nothing: "It keeps working as usual, including any background work",
   failover: "It fails until a failover, and then works",
   stalls: "It succeeds, but background work stalls",
   slow: "It succeeds, but too slowly",
@@ -29,13 +33,14 @@ const options: Readonly<Record<Impact, string>> = {
  * Returns the curveballs that apply to this design, with the main events first. A generic failure replaces a main event
  * whose role the design lacks.
  */
-export function prepareCurveballs(analyzed: AnalyzedDesign, question: Question): readonly PreparedCurveball[] {
+export function prepareCurveballs(analyzed: AnalyzedDesign, request: AnalysisRequest): readonly PreparedCurveball[] {
+  const { question } = request;
   const seen: TargetedCurveball["effects"][] = [];
   function prepare(curveball: Curveball): PreparedCurveball | null {
     const effects = findTargets(analyzed, curveball);
     if (!curveball.effects?.length) return { curveball, effects, prediction: null };
     if (seen.some((other) => sameJson(other, effects))) return null;
-    const prepared = withPrediction(analyzed, question, { curveball, effects });
+    const prepared = withPrediction(analyzed, request, { curveball, effects });
     if (prepared) seen.push(effects);
     return prepared;
   }
@@ -60,18 +65,19 @@ export function prepareFailure(request: FailureRequest): PreparedCurveball | nul
   const type = request.type === "down" && hasStandby(analyzed, target) ? "errors" : request.type;
   const effect = { type, target } as const;
   const selector = { type, parts: [node.kind], take: "fullest" } as const;
-  const says = describeFailure(analyzed, effect) ?? "";
+  const says = describeFailure(analyzed, [effect]) ?? "";
   const curveball = genericFailure(`${type}-${checksum(target)}`, selector, genericIdeas[request.type], says);
-  return withPrediction(analyzed, request.question, { curveball, effects: [effect] });
+  return withPrediction(analyzed, request, { curveball, effects: [effect] });
 }
 
 /** Asks about the curveball's journey, or else the one that it affects most. */
 function withPrediction(
   analyzed: AnalyzedDesign,
-  question: Question,
+  request: AnalysisRequest,
   failure: TargetedCurveball,
 ): PreparedCurveball | null {
   const { design } = analyzed;
+  const { question, spec } = request;
   const { curveball, effects } = failure;
   const [effect] = effects;
   if (effect === undefined) return null;
@@ -87,8 +93,9 @@ function withPrediction(
   const worst = maxBy(results, ({ outcomes }) => impacts.indexOf(outcomes[0] ?? "nothing"));
   if (worst === undefined) return null;
 
-  const { journey, holds, found } = worst;
-  const says = (hitsOne(curveball) && describeFailure(analyzed, effect)) || curveball.says;
+  const { holds, found } = worst;
+  const { journey } = worst.path;
+  const says = (hitsOne(curveball) && describeFailure(analyzed, effects)) || curveball.says;
   const asks = `What happens to ${journeyPhrase(design, journey)}, as you drew it?`;
   const accepted = [...worst.outcomes];
   // If the author expects a cache to hold everything, as with a registry, it's fair to ignore its misses.
@@ -99,7 +106,7 @@ function withPrediction(
   const prediction: FollowUpQuestion = {
     id: predictionId(curveball.id),
     dimension: effect.type === "traffic" ? "scale" : "failure",
-    text: joinNonEmpty([says, describeGivens(analyzed, effect, worst), asks], " "),
+    text: joinNonEmpty([says, describeGivens(analyzed, effects, worst), asks], " "),
     about: [...targets, journey],
     weight: 1,
     answer: {
@@ -114,5 +121,9 @@ function withPrediction(
   // An author's own pass criteria stay in charge.
   const check = curveball.expects.length === 0 && { journey };
   const targeted = { ...curveball, ...check, says, among: [...design.nodes.keys()] };
-  return { curveball: targeted, effects, prediction, isHandled: holds && curveball.expects.length === 0 };
+  if (!check) return { curveball: targeted, effects, prediction, isHandled: false };
+  const isHandled = holds && findUnreturnedResult(analyzed, effects) === null;
+  const canRepair = (): boolean => findRepair(request, analyzed, { curveball: targeted, effects, spec }) !== null;
+  const isFair = isPredictable(analyzed, effects, worst) && (isHandled || canRepair());
+  return { curveball: targeted, effects, prediction, isHandled, isFair };
 }

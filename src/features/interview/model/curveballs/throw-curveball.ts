@@ -5,6 +5,7 @@ import type { InterviewEventData } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
 import { isSettled, type PromptState, type QuestionState, type TargetedCurveball } from "../round/prompt-state.ts";
+import { isGeneric } from "./generic-failures.ts";
 
 /** A curveball with its effects on a specific design and a question that asks the candidate to predict the outcome. */
 export interface PreparedCurveball extends TargetedCurveball {
@@ -12,9 +13,11 @@ export interface PreparedCurveball extends TargetedCurveball {
   readonly prediction: FollowUpQuestion | null;
   /** True if the design already survives the failure. */
   readonly isHandled?: boolean;
+  /** True if the diagram shows the outcome, and the design survives or a drawn edit repairs it. */
+  readonly isFair?: boolean;
 }
 
-/** The number of failure events in an interview. A first attempt gets the question's first curveballs. */
+/** The number of a question's curveballs that are its main failure events. */
 export const mainEventCount = 3;
 
 export const predictionId = (curveballId: string): string => `forecast ${curveballId}`;
@@ -32,20 +35,32 @@ export function awaitsPrediction(round: PromptState, curveball: Curveball): bool
   return question !== null && !isSettled(question) && question.dismissedAtMs === null;
 }
 
-/** Returns the unused curveballs: the attempt's main events, and then the others, starting with the least seen. */
+/**
+ * Returns the unused curveballs, starting with the least seen. A solo interview gets only the fair ones, and the
+ * question's own before the generic ones. A live interviewer gets all of them, with the attempt's main events first.
+ */
 export function nextCurveballs(
   curveballs: readonly PreparedCurveball[],
   round: Round,
   seen: Seen,
 ): readonly PreparedCurveball[] {
   const leastSeen = ascending(({ curveball }: PreparedCurveball) => timesThrown(seen, curveball.id));
+  const isUnused = ({ curveball }: PreparedCurveball): boolean => !round.curveballs.has(curveball.id);
+  if (!round.isLed) {
+    const fair = curveballs.filter(({ isFair }) => isFair);
+    const own = fair.filter(({ curveball }) => !isGeneric(curveball));
+    const hit = [...own, ...round.curveballs.values()].flatMap(({ effects }) => effects.map(({ target }) => target));
+    // A second failure of the same component teaches nothing new.
+    const generic = excluding(fair, own).filter(({ effects }) => !effects.some(({ target }) => hit.includes(target)));
+    return [...own, ...generic].filter(isUnused).sort(leastSeen);
+  }
   // A new requirement can't be undone, so it's a main event only if the author made it one.
   const eligible = curveballs.filter(({ prediction }, index) => prediction !== null || index < mainEventCount);
   // An older recording keeps the authored main events.
   const ordered = seen.seenQuestions === undefined ? eligible : eligible.toSorted(leastSeen);
   const main = ordered.slice(0, mainEventCount);
   const extras = excluding(curveballs, main).sort(leastSeen);
-  return [...main, ...extras].filter(({ curveball }) => !round.curveballs.has(curveball.id));
+  return [...main, ...extras].filter(isUnused);
 }
 
 /**
@@ -53,11 +68,13 @@ export function nextCurveballs(
  * asked to predict its impact.
  */
 export function throwCurveballEvents(
-  { curveball, effects, prediction }: PreparedCurveball,
+  { curveball, effects, prediction, isHandled }: PreparedCurveball,
   round: Round,
 ): readonly InterviewEventData[] {
   const thrown: InterviewEventData = { type: "curve-ball", ball: curveball, effects };
-  return prediction === null || round.curveballs.has(curveball.id)
-    ? [thrown]
-    : [{ type: "asked", asked: prediction }, thrown];
+  if (prediction === null || round.curveballs.has(curveball.id)) return [thrown];
+  // A solo candidate can move on before the live check finishes.
+  const survived: InterviewEventData[] =
+    isHandled && !round.isLed ? [{ type: "recovered", ball: curveball.id, sinceMs: 0 }] : [];
+  return [{ type: "asked", asked: prediction }, thrown, ...survived];
 }

@@ -258,12 +258,12 @@ describe("sizes", () => {
   });
 
   test.each([
-    ["api", false],
-    ["api x400", true],
-  ])("keeps the normal size of %s during a surge, so it survives: %s", async (api, holds) => {
+    ["dynamodb", true],
+    ["cassandra", false],
+  ])("scales only the service in front of %s during a surge, so it survives: %s", async (store, holds) => {
     const { evaluation } = await evaluate(
       "url-shortener",
-      `CLIENT -> alb -> ${api} -> dynamodb`,
+      `CLIENT -> alb -> api -> ${store}`,
       ({ question, spec }) => ({
         activeCurveball: {
           curveball: question.curveBalls.find(({ id }) => id === "viral") ?? expect.unreachable(),

@@ -1,19 +1,22 @@
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { excluding, joinNonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, excluding, joinNonEmpty } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
-import type { AnalyzedDesign } from "./analyzed-design.ts";
+import { type AnalyzedDesign, analyzeForEvaluation } from "./analyzed-design.ts";
 import { evaluateCondition } from "./conditions.ts";
 import { findLostResult } from "./entities/check-entity.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
-import { assessImpact, type JourneyImpact, type Load, solveFailure } from "./failures/assess-impact.ts";
-import { addedSince, findTargets, isStateful, nodesOn, pathsOf, targetsOf } from "./failures/find-targets.ts";
+import { assessImpact, solveFailure } from "./failures/assess-impact.ts";
+import { addedSince, findTargets, nodesOn, pathsOf, targetsOf } from "./failures/find-targets.ts";
 import { categoryOf, isIn, isJourneyConnected, namesOf } from "./node-queries.ts";
-import { overloadFailure } from "./overloaded-nodes.ts";
+import { adviseOnOverload } from "./overloaded-nodes.ts";
+import { scaleStateless } from "./sketch/size-components.ts";
 import type { JourneyPath } from "./sketch-reading.ts";
 
 export interface ActiveCurveball extends TargetedCurveball {
@@ -21,9 +24,11 @@ export interface ActiveCurveball extends TargetedCurveball {
   readonly spec: Design;
 }
 
-/** The `advice` of a failure event is a hint. */
+/** A failure event has `advice` only if it overloads a component. `hintRepair` covers the rest. */
 export interface Recovery extends CheckResult {
   readonly marks?: readonly AnswerMark[];
+  /** A sketch with the instances that it has during a curveball that shows metrics. */
+  readonly scaledDesign?: Design;
 }
 
 /** Checks whether a design survives the active curveball (a surprise failure or requirement). */
@@ -36,8 +41,9 @@ export function evaluateRecovery(
   if (analyzed === null) return { holds: null, at: [], found: "The design can't be evaluated yet" };
   const effects = findTargets(analyzed, curveball, earlier);
   if (journey === undefined) {
-    const after = analyzeRequest({ ...request, spec }, effects);
-    return evaluateCondition({ id, test: { type: "all", of: expects } }, after, evaluateTest);
+    const after = analyzeDuring(analyzed, effects);
+    const result = evaluateCondition({ id, test: { type: "all", of: expects } }, after, evaluateTest);
+    return after === null || after.design === analyzed.design ? result : { ...result, scaledDesign: after.design };
   }
   const path = pathsOf(analyzed).find((one) => one.journey === journey);
   if (!path || effects.length === 0 || !isJourneyConnected(analyzed.design, journey))
@@ -49,14 +55,33 @@ export function evaluateRecovery(
   const solved = solveFailure(analyzed, { curveball, effects });
   if (solved === null) return { holds: null, at: [], found: "The design can't be analyzed with this failure" };
   const impact = assessImpact(solved, path, request.question);
-  const { holds, found, marks } = impact;
+  const { holds, found, marks, busiest } = impact;
   const shown = { marks, at: [journey], supposed: solved.effects };
-  // A queue hides a provider's failure, but the journey still needs its result.
-  const lost = holds ? findLostResult(analyzed) : null;
-  if (lost?.at.some((node) => targetsOf(effects).includes(node))) return { ...lost, ...shown };
+  const lost = holds ? findUnreturnedResult(analyzed, effects) : null;
+  if (lost !== null) return { ...lost, ...shown };
   const failure = { curveball, effects };
   const reason = holds || solved.hasUnfitStandby ? null : explainAddition(analyzed.design, failure, path);
-  return { holds, found: joinNonEmpty([found, reason], ". "), advice: listFixes(analyzed, failure, impact), ...shown };
+  const advice =
+    busiest && saturates(busiest.utilization) ? adviseOnOverload(analyzed, ownerId(busiest.node)) : undefined;
+  return { holds, found: joinNonEmpty([found, reason], ". "), ...definedFields({ advice }), ...shown };
+}
+
+/** Analyzes a design under a curveball's effects. A sketch's stateless components scale to meet them. */
+function analyzeDuring(analyzed: AnalyzedDesign, effects: readonly ScenarioEffect[]): AnalyzedDesign | null {
+  const { design, requiredJourneys, sketch } = analyzed;
+  if (effects.length === 0) return analyzed;
+  if (sketch === null) return analyzeForEvaluation(design, requiredJourneys, effects);
+  const atBest = once(() => {
+    const best = sketch.atBest();
+    return best && analyzeDuring(best, effects);
+  });
+  return analyzeForEvaluation(scaleStateless(design, effects), requiredJourneys, effects, { ...sketch, atBest });
+}
+
+/** A queue hides a provider's failure, but the journey still needs its result. */
+export function findUnreturnedResult(analyzed: AnalyzedDesign, effects: readonly ScenarioEffect[]): CheckResult | null {
+  const lost = findLostResult(analyzed);
+  return lost?.at.some((node) => targetsOf(effects).includes(node)) ? lost : null;
 }
 
 /** Says why the newest component that the journey doesn't use is no repair. */
@@ -73,40 +98,4 @@ function explainAddition(design: Design, { curveball, effects }: TargetedCurveba
   if (unconnected.length > 0) return `${lead} it gets no requests from ${namesOf(design, unconnected)}`;
   const category = categoryOf(design.nodes.get(failed)) ?? "";
   return isIn(design, id, category, "cache", "broker") ? null : `${lead} it's another type of component`;
-}
-
-const degradations = {
-  delay: "You can also put a queue and a worker in front of it.",
-  skip: "You can also label the call to it “optional”.",
-  stale: "You can also cache its responses.",
-} as const;
-
-/** Names the kinds of edit that count. The design idea behind them is the next hint. */
-function listFixes(analyzed: AnalyzedDesign, failure: TargetedCurveball, impact: JourneyImpact): string {
-  const { design } = analyzed;
-  const { curveball, effects } = failure;
-  const { busiest, outcomes } = impact;
-  const [id = ""] = targetsOf(effects);
-  const name = nodeName(design, id);
-  const scaling = busiest && saturates(busiest.utilization) ? adviseOnLoad(analyzed, busiest) : undefined;
-  const lacksCapacity = isIn(design, id, "server") && effects.some(({ type, amount }) => type !== "errors" && amount);
-  if (lacksCapacity || edgesTo(design, id).length === 0) return scaling ?? "Add instances along the route.";
-  if (outcomes[0] === "loses-data" && isIn(design, id, "store"))
-    return `An async replica lacks the latest writes. Type “${name} with a standby” to replicate them synchronously.`;
-  const canFailOver = isStateful(design, id) && effects.every(({ type }) => type === "down" || type === "cold");
-  const backup = isIn(design, id, "external")
-    ? `Connect the caller of ${name} to a second provider.`
-    : `This hits every instance of ${name}. Draw “Backup ${name}” with the same connections in and out.`;
-  const standby = isStateful(design, id)
-    ? `Connect ${name} to a second one, so that it has the data, and connect the caller to that one too.`
-    : backup;
-  const replica = canFailOver && `Or type “${name} with a replica”.`;
-  return joinNonEmpty([standby, replica, curveball.accepts && degradations[curveball.accepts], scaling], " ");
-}
-
-function adviseOnLoad(analyzed: AnalyzedDesign, { node, utilization }: Load): string | undefined {
-  const nodes = analyzed.report.nodes.map((row) =>
-    row.id === node ? { ...row, demandUtilization: utilization } : row,
-  );
-  return overloadFailure({ ...analyzed, report: { ...analyzed.report, nodes } }, node).advice;
 }

@@ -1,11 +1,10 @@
-import { catalog } from "#library/catalog.ts";
 import { bottleneckOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { formatMultiple, formatNumber } from "#src/core/util/format.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
@@ -22,7 +21,8 @@ function overloadedNodes({ nodes, verdict }: AnalysisReport): readonly NodeRepor
 export function findOverloadedNode({ report, sketch }: AnalyzedDesign, journey: JourneyReport): NodeReport | undefined {
   // The breakdown ends at a call that always times out.
   const drawn = sketch?.reading.paths.find((path) => path.journey === journey.id)?.nodes ?? [];
-  const pathIds = new Set([...drawn, ...journey.breakdown.map(({ node }) => node)]);
+  const visited = journey.breakdown.filter(({ visits }) => visits > 0);
+  const pathIds = new Set([...drawn, ...visited.map(({ node }) => node)]);
   const onPath = report.nodes.filter(({ id }) => pathIds.has(id));
   const waitedFor = new Set(onPath.map(({ id, blockedBy }) => blockedBy ?? id));
   return overloadedNodes(report).find(({ id }) => pathIds.has(id) || waitedFor.has(id));
@@ -54,7 +54,7 @@ export function overloadFailure(
   };
 }
 
-function adviseOnOverload({ design, sketch, report }: AnalyzedDesign, id: string): string {
+export function adviseOnOverload({ design, sketch }: AnalyzedDesign, id: string): string {
   const [node, name] = [design.nodes.get(id), nodeName(design, id)];
   const category = categoryOf(node);
   if (category === "external")
@@ -65,12 +65,7 @@ function adviseOnOverload({ design, sketch, report }: AnalyzedDesign, id: string
     return `Take load off ${name}: add a cache or read replicas for reads, and shards for writes. One primary can only grow so far.`;
   if (sketch?.scaling.get(id) === "fixed")
     return `Run several instances of ${name} behind a load balancer. One server can't handle this load.`;
-  const instances = node && catalog.get(node.kind)?.serving(node.settings)?.instances;
-  const utilization = itemById(report.nodes, id)?.demandUtilization;
-  // A sketch doesn't show the count that the evaluation assumed, so the advice must give the new one.
-  const count =
-    sketch !== null && instances && utilization
-      ? ` to about ${formatNumber(recommendInstances(instances * utilization), { digits: 2 })} instances`
-      : "";
-  return `Scale ${name} out${count}${node && hasSetting(node, "maxInstances") ? ", turn on autoscaling" : ""}, or reduce its load with a cache or a queue.`;
+  if (node && hasSetting(node, "members"))
+    return `Send ${name} fewer requests, for example by caching its answers. Every member applies every write, so more members don't help.`;
+  return `Scale ${name} out${node && hasSetting(node, "maxInstances") ? ", turn on autoscaling" : ""}, or reduce its load with a cache or a queue.`;
 }

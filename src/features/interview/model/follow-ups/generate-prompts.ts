@@ -23,7 +23,7 @@ type PromptRequest = Omit<EvaluationRequest, "activeCurveball">;
 export function generatePrompts(request: PromptRequest): InterviewPrompts {
   const analyzed = analyzeConfirmed(request);
   if (!analyzed.ok) return { curveballs: [], blocker: analyzed.problem };
-  return { curveballs: prepareCurveballs(analyzed.value, request.question) };
+  return { curveballs: prepareCurveballs(analyzed.value, request) };
 }
 
 function analyzeConfirmed(request: PromptRequest): Result<AnalyzedDesign, string> {

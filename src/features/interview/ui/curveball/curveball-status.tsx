@@ -9,7 +9,7 @@ import { Bubble, Replies } from "../conversation/bubbles.tsx";
 import { useInterview, usePaths } from "../interview-context.ts";
 import { useRecovery } from "./use-failure-marks.ts";
 
-/** Shows live whether the design survives the active curveball. If a person leads, they move on. */
+/** Shows live whether the design survives the active curveball. */
 export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: ThrownCurveball }): ReactElement | null {
   const { log, round } = useInterview();
   const result = useRecovery(curveball.id);
@@ -17,8 +17,6 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
   const passes = result?.holds === true && !isUnconfirmed;
   const feedback = findPrediction(round, curveball)?.asked.worked;
   const status = isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback);
-  // A person who leads didn't say this, and doesn't see it.
-  if (round.isLed) return <p role="status">Automatic check: {status}</p>;
   return (
     <>
       <Bubble>

@@ -7,6 +7,7 @@ import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { awaitsPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import type { Recovery } from "#src/features/interview/model/evaluation/evaluate-recovery.ts";
+import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { useEvaluation, useInterview } from "../interview-context.ts";
 
@@ -26,9 +27,12 @@ function markCause({ type, target, amount }: ScenarioEffect): AnswerMark[] {
 /** Marks the failed component on the canvas, and the consequences once the candidate has predicted them. */
 export function useFailureMarks(): void {
   const session = useSessionCommands();
-  const { round } = useInterview();
+  const { log, round } = useInterview();
   const thrown = round.endedAtMs === null ? findActiveCurveball(round) : null;
-  const result = useRecovery(thrown && !awaitsPrediction(round, thrown.curveball) ? thrown.curveball.id : undefined);
+  // A live interviewer decides what to tell the candidate.
+  const isPrivate = round.isLed && log.by === candidate;
+  const showsResult = thrown !== null && !isPrivate && !awaitsPrediction(round, thrown.curveball);
+  const result = useRecovery(showsResult ? thrown.curveball.id : undefined);
   useEffect(() => {
     if (!thrown?.effects.length) return;
     const marks = [...(result?.supposed ?? thrown.effects).flatMap(markCause), ...(result?.marks ?? [])];

@@ -1,9 +1,11 @@
+import { catalog } from "#library/catalog.ts";
+import { findSets } from "#src/analysis/sets/find-sets.ts";
 import { listOutages } from "#src/analysis/what-if/outage.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, ScenarioEffect } from "#src/core/design/document.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { excluding, idsOf } from "#src/core/util/collections.ts";
+import { excluding, idsOf, unique } from "#src/core/util/collections.ts";
 import type { Curveball } from "../../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "../analyzed-design.ts";
 import { matchNodes } from "../match-nodes.ts";
@@ -21,11 +23,15 @@ export const nodesOn = ({ nodes, laterNodes }: JourneyPath): readonly string[] =
 export const targetsOf = (effects: readonly ScenarioEffect[]): string[] =>
   effects.flatMap(({ target }) => (target === undefined ? [] : ownerId(target)));
 
+/** Returns the IDs of the components that what-if effects leave without any of their data. */
+export const emptiedBy = (effects: readonly ScenarioEffect[]): readonly string[] =>
+  targetsOf(effects.filter(({ type, amount }) => type === "cold" || (type === "down" && amount === undefined)));
+
 /** Returns the IDs of the components that were drawn after the curveball was prepared. */
 export const addedSince = (design: Design, { among }: Curveball): readonly string[] =>
   among === undefined ? [] : excluding([...design.nodes.keys()], among);
 
-/** Returns true if each effect hits one component: the first in use that its earliest pattern matches. */
+/** Returns true if each effect hits one component or drawn set: the first in use that its earliest pattern matches. */
 export const hitsOne = ({ expects, effects = [] }: Curveball): boolean =>
   expects.length === 0 && effects.every(({ parts, take }) => parts && !take);
 
@@ -54,8 +60,31 @@ export function findTargets(
       const matches = idsOf(matchNodes(analyzed, [pattern]));
       return used.filter((id) => matches.includes(id) && !among?.includes(id));
     });
-    return targets.slice(0, 1).map((target) => ({ ...effect, target }));
+    const hit = targets.slice(0, 1).flatMap((target) => membersHit(analyzed, { ...effect, target }));
+    return hit.filter((id) => used.includes(id)).map((target) => ({ ...effect, target }));
   });
+}
+
+/** An effect that hits every instance of one box also hits every box of a drawn set, except its standbys. */
+function membersHit(analyzed: AnalyzedDesign, { type, target = "", amount }: ScenarioEffect): readonly string[] {
+  // A repair question's author wrote its failures for the boxes of its design.
+  if (analyzed.sketch === null) return [target];
+  const design = analyzed.sketch.drawn;
+  const set = findSets(design, catalog).get(target);
+  // Two providers are two companies.
+  if (set === undefined || isIn(design, target, "external")) return [target];
+  const areCopies = set.sort === "copies" || set.sort === "replicas";
+  const copiesData = areCopies && (isStateful(design, target) || isIn(design, target, "broker"));
+  const isReplicated = copiesData || hasStandby(analyzed, target) || findReplication(design, target) !== undefined;
+  const hitsInstance = (type === "down" || type === "cold") && (amount !== undefined || isReplicated);
+  return hitsInstance ? [target] : unique([target, ...excluding(set.members, set.standbys)]);
+}
+
+/** Returns the connection from a component to its first drawn replica. */
+export function findReplication(design: Design, id: string): DesignEdge | undefined {
+  return edgesFrom(design, id).find(
+    ({ settings, target }) => settings?.["mode"] === "replication" || isIn(design, target, "replica"),
+  );
 }
 
 export function isStateful(design: Design, id: string): boolean {
@@ -92,7 +121,7 @@ export function toWhatIfEffects(
   const { type, target = "", amount } = effect;
   if (type === "errors" && (amount ?? 1) === 1) return [{ ...omit(effect, "amount"), type: "down" }];
   if ((type !== "down" && type !== "cold") || amount !== undefined) return [effect];
-  const hasReplica = edgesFrom(repaired, target).some(({ settings }) => settings?.["mode"] === "replication");
+  const hasReplica = findReplication(repaired, target) !== undefined;
   const oneInstance = { type: "down", target, amount: 1 } as const;
   // `readRepairs` makes a cache's replica one of its own copies.
   if (hasReplica && isIn(repaired, target, "cache")) return [oneInstance];

@@ -12,20 +12,23 @@ import {
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { addedFailuresPerSecond, failsMoreOften, isWorse } from "#src/analysis/what-if/outcome-change.ts";
 import { deployedBase, evaluateVariant } from "#src/analysis/what-if/variant.ts";
-import { journeyPhrase, journeyRequests, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyPhrase, journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
-import { findById } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
+import { isGeneric } from "../../curveballs/generic-failures.ts";
 import type { Impact } from "../../questions/curveball-schema.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
-import { isIn } from "../node-queries.ts";
+import type { Placement } from "../entities/place-entities.ts";
+import { isIn, namesOf } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
-import { nodesOn, targetsOf } from "./find-targets.ts";
+import { isStateful, nodesOn, targetsOf } from "./find-targets.ts";
 import type { RepairedDesign } from "./read-repairs.ts";
 
 /** A failure as a what-if question, with the result that the outage table has for it. */
@@ -38,8 +41,8 @@ export interface SolvedFailure extends TargetedCurveball, RepairedDesign {
 /** One fact of a what-if result, and whether the question tolerates it. */
 export interface Finding {
   readonly impact: Impact;
-  /** Another prediction that describes the same fact. */
-  readonly alsoTrue?: Impact;
+  /** Other predictions that describe the same fact. */
+  readonly alsoTrue?: readonly Impact[];
   readonly holds: boolean;
   readonly text: string;
 }
@@ -79,11 +82,15 @@ export function listFindings(solved: SolvedFailure, path: JourneyPath, isDurable
   if (first !== null) return [first, ...later];
   const details = describeFallbacks(design, { ...own, dropped: [] });
   if (later.length === 0) return [survive(situation, details)];
-  return later.map((finding, index) =>
-    index === 0
-      ? { ...finding, text: `${journeyWithVerb(design, path.journey, "succeeds", "succeed")}. ${finding.text}` }
-      : finding,
-  );
+  const isWorkDone = later.every(({ impact, alsoTrue }) => impact !== "stalls" && !alsoTrue?.includes("stalls"));
+  const succeeds = `${journeyWithVerb(design, path.journey, "succeeds", "succeed")}.`;
+  return [{ impact: isWorkDone ? "nothing" : "stalls", holds: true, text: succeeds }, ...later];
+}
+
+export function findLostRecords(design: Design, { journey }: JourneyPath, { entity, holders }: Placement): Finding {
+  const fails = journeyWithVerb(design, journey, "fails", "fail");
+  const text = `${fails}, because the only copy of the ${entity.plural} was in ${namesOf(design, holders)}.`;
+  return { impact: "fails", alsoTrue: ["loses-data"], holds: false, text };
 }
 
 function survive({ design, path, consequence: { loss } }: Situation, details: readonly string[]): Finding {
@@ -93,9 +100,11 @@ function survive({ design, path, consequence: { loss } }: Situation, details: re
     text: [`${journeyWithVerb(design, path.journey, "keeps", "keep")} working.`, ...details].join(" "),
   } as const;
   // The result omits the requests in progress on a failed instance, and the delay of replicas and polling jobs.
-  if (loss.scope === "instance" && nodesOn(path).includes(loss.target)) return { ...finding, alsoTrue: "failover" };
-  const pauses = loss.scope === "part" && path.laterNodes.includes(loss.target) && details.length === 0;
-  return pauses ? { ...finding, alsoTrue: "stalls" } : finding;
+  const isBackground = path.laterNodes.includes(loss.target);
+  if (loss.scope === "instance" && nodesOn(path).includes(loss.target))
+    return { ...finding, alsoTrue: isBackground ? ["failover", "stalls"] : ["failover"] };
+  const pauses = loss.scope === "part" && isBackground && details.length === 0;
+  return pauses ? { ...finding, alsoTrue: ["stalls"] } : finding;
 }
 
 function findLastingImpact(situation: Situation): Finding | null {
@@ -105,12 +114,14 @@ function findLastingImpact(situation: Situation): Finding | null {
   const impact = failsMoreOften(own) ? "fails" : "slow";
   const rate = impact === "fails" ? ` (${formatRateOf(addedFailuresPerSecond(own))} fail)` : "";
   const summary = `${sentenceCase(describeJourneyImpact(design, own))}${rate}.`;
+  const waitedFor = consequence.saturated.filter(({ node }) => path.nodes.includes(ownerId(node)));
+  const causes = describeLoadImpact(design, { ...consequence, saturated: waitedFor });
   // Whether an overload or a slowdown shows as errors or as latency depends on timeouts and queue limits.
-  const isQueued = isWorse(own) && (consequence.saturated.length > 0 || effects[0]?.type === "slow");
+  const isQueued = isWorse(own) && (waitedFor.length > 0 || effects[0]?.type === "slow");
   return {
     impact,
-    ...(isQueued && { alsoTrue: impact === "fails" ? "slow" : "fails" }),
-    ...tolerateMisses(situation, [summary, ...describeLoadImpact(design, consequence)], isDown(own.after)),
+    ...(isQueued && { alsoTrue: [impact === "fails" ? "slow" : "fails"] }),
+    ...tolerateMisses(situation, [summary, ...causes], isDown(own.after)),
   };
 }
 
@@ -144,8 +155,11 @@ function tolerateMisses(
   const holds = curveball.accepts === "stale" && isCached && !isJourneyDown;
   const others = consequence.journeys
     .filter((other) => other.id !== path.journey && failsMoreOften(other))
-    .map((other) => `${sentenceCase(describeJourneyImpact(design, other))}.`);
-  const tolerance = holds ? [...others, "Only cache misses are affected, which is acceptable here."] : [];
+    .map((other) => describeJourneyImpact(design, other));
+  const elsewhere = others.length === 0 ? [] : [`Separately, ${others.join("; ")}.`];
+  const tolerance = holds
+    ? ["Those are only its cache misses, and this question accepts stale data.", ...elsewhere]
+    : [];
   return { holds, text: [...sentences, ...tolerance].join(" ") };
 }
 
@@ -155,26 +169,33 @@ function findFailover({ design, consequence, path }: Situation): Finding | null 
   const phases = (brief.phases ?? [brief]).flatMap(({ journeys }) => findById(journeys, path.journey) ?? []);
   if (phases.length === 0) return null;
   const failed = countErrors(brief, (journey) => (journey.id === path.journey ? addedFailuresPerSecond(journey) : 0));
+  const during = `during the ${formatDurationMs(brief.lastsMs)} failover`;
+  const errors = `${formatCount(Math.round(failed))} ${Math.round(failed) === 1 ? "error" : "errors"}`;
   const harm =
     failed >= 1
-      ? `${formatCount(Math.round(failed))} ${journeyRequests(design, path.journey)} fail`
-      : `${journeyWithVerb(design, path.journey, "is", "are")} slow`;
+      ? `${journeyWithVerb(design, path.journey, "gets", "get")} ${errors} ${during}, and none after it.`
+      : `${journeyWithVerb(design, path.journey, "is", "are")} slow ${during}.`;
   const limitMs = design.requirements.recoveryTimeObjectiveMs ?? maxFailoverMs;
   const holds = brief.lastsMs <= limitMs;
-  const tolerance = holds ? "A short failover is acceptable." : `It must take at most ${formatDurationMs(limitMs)}.`;
-  const text = `${harm} during the ${formatDurationMs(brief.lastsMs)} failover, and then it works again. ${tolerance}`;
-  return { impact: "failover", holds, text, ...(failed < 1 && { alsoTrue: "slow" }) };
+  const limit = !holds && `A failover must take at most ${formatDurationMs(limitMs)}.`;
+  const text = joinNonEmpty([harm, limit], " ");
+  // A service's other instances keep answering.
+  const isPartial = consequence.loss.scope === "instance" && !isStateful(design, consequence.loss.target);
+  const alsoTrue: readonly Impact[] = failed < 1 ? ["slow", "nothing"] : isPartial ? ["nothing"] : [];
+  return { impact: "failover", holds, text, alsoTrue };
 }
 
+/** If the question doesn't say whether the writes matter, their loss passes, but it isn't called acceptable. */
 function findDataLosses({ design, consequence, isWrite, isDurable }: Situation): readonly Finding[] {
   return (isWrite ? consequence.dataLosses : []).map((loss) => {
     const holds = loss.meetsRecoveryPoint ?? !isDurable;
-    const tolerance = holds ? "That's acceptable here." : "These writes can't be lost.";
-    return { impact: "loses-data", holds, text: `${describeDataLoss(design, loss)} ${tolerance}` };
+    const tolerance = holds ? loss.meetsRecoveryPoint && "That meets the RPO." : "These writes can't be lost.";
+    return { impact: "loses-data", holds, text: joinNonEmpty([describeDataLoss(design, loss), tolerance], " ") };
   });
 }
 
-function findDelays({ design, consequence, curveball: { accepts }, path, isWrite }: Situation): readonly Finding[] {
+function findDelays({ design, consequence, curveball, path, isWrite }: Situation): readonly Finding[] {
+  const { accepts } = curveball;
   const { backlogs, saturated, fallbacks, loss } = consequence;
   const behind = saturated.filter(({ node }) => path.laterNodes.includes(node) && backlogs.length === 0);
   const parked = fallbacks.filter(
@@ -188,9 +209,11 @@ function findDelays({ design, consequence, curveball: { accepts }, path, isWrite
   if (sentences.length === 0) return [];
   // A queue can't answer a read.
   const holds = (accepts === "delay" || accepts === "skip") && (isWrite || parked.length === 0);
-  const text = [...sentences, `This work ${holds ? "can" : "can't"} wait.`].join(" ");
+  // Only a question's author knows that the work can wait.
+  const tolerance = holds ? !isGeneric(curveball) && "This work can wait." : "This work can't wait.";
+  const text = joinNonEmpty([...sentences, tolerance], " ");
   const isLossy = backlogs.some(({ lostMessages, runsOutOfAttempts }) => lostMessages > 0 || runsOutOfAttempts);
-  return [{ impact: "stalls", holds, text, ...(isLossy && { alsoTrue: "loses-data" }) }];
+  return [{ impact: "stalls", holds, text, ...(isLossy && { alsoTrue: ["loses-data"] }) }];
 }
 
 function findSkippedWork({ design, consequence, curveball, effects, path, isWrite }: Situation): readonly Finding[] {
@@ -206,5 +229,13 @@ function findSkippedWork({ design, consequence, curveball, effects, path, isWrit
   if (sentences.length === 0) return [];
   const holds = curveball.accepts === "skip";
   const text = [...sentences, `This work ${holds ? "can" : "can't"} be dropped.`].join(" ");
-  return [{ impact: "loses-data", alsoTrue: "stalls", holds, text }];
+  // Without a dropped message, the request only goes without a call.
+  return [
+    {
+      impact: "loses-data",
+      alsoTrue: consequence.dropped.length > 0 ? ["stalls"] : ["stalls", "nothing"],
+      holds,
+      text,
+    },
+  ];
 }

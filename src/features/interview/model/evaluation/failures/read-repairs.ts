@@ -52,8 +52,21 @@ export function readRepairs(
   { curveball, effects }: TargetedCurveball,
   isOver = false,
 ): RepairedDesign {
-  const { design, analysis } = analyzed;
-  const drawn = analyzed.sketch?.drawn ?? design;
+  let repaired: RepairedDesign = { design: analyzed.design, analysis: analyzed.analysis, notes: [] };
+  for (const effect of effects) {
+    const next = readRepairsOfOne(analyzed, repaired, { curveball, effects: [effect] }, isOver);
+    repaired = { ...repaired, ...next, notes: unique([...repaired.notes, ...next.notes]) };
+  }
+  return repaired;
+}
+
+function readRepairsOfOne(
+  analyzed: AnalyzedDesign,
+  { design, analysis }: RepairedDesign,
+  { curveball, effects }: TargetedCurveball,
+  isOver: boolean,
+): RepairedDesign {
+  const drawn = analyzed.sketch?.drawn ?? analyzed.design;
   const { nodeById, incoming, outgoing } = analysis.compiled.resolved;
   const [id = ""] = targetsOf(effects);
   const failed = nodeById.get(id);

@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import { isAutoSized, withAutoSizes } from "#src/analysis/compile/auto-size.ts";
-import { offeredUtilizations } from "#src/analysis/compile/auto-size-counts.ts";
+import { autoSizeCounts, offeredUtilizations } from "#src/analysis/compile/auto-size-counts.ts";
 import { maxRateOf } from "#src/analysis/compile/link/rate-limits.ts";
 import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignNode, ScenarioEffect } from "#src/core/design/document.ts";
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -38,9 +38,32 @@ export function sizeComponents(assumed: AssumedDesign): Design {
     if (!isSizedByEngine(assumed, node)) return withEnoughInstances(node, utilization);
     const typed = userSettings(design.nodes.get(node.id) ?? node)["instances"];
     const instances = Math.max(Number(node.settings?.["instances"] ?? 1), Number(typed ?? 2));
-    return confirmGuesses(withValues(node, { instances }), ["instances"]);
+    return withInstances(node, instances);
   });
 }
+
+/** Gives each stateless component the instances that it needs during a failure, as an interviewer assumes. */
+export function scaleStateless(design: Design, effects: readonly ScenarioEffect[]): Design {
+  const variant = evaluateVariant({ design, catalog, whatIfEffects: effects });
+  if (variant === null) return design;
+  const isLost = (id: string): boolean => effects.some(({ type, target }) => type === "down" && target === id);
+  const scalable = variant.compiled.resolved.nodes.filter(({ node: { id } }) => {
+    const node = design.nodes.get(id);
+    return node !== undefined && isStateless(node) && !isLost(id);
+  });
+  const needed = new Map<string, number>();
+  for (const [{ node, serving }, count] of autoSizeCounts(variant.compiled, variant.prepared, scalable))
+    if (count > (serving?.instances ?? count)) needed.set(node.id, count);
+  if (needed.size === 0) return design;
+  return mapNodes(design, (node) => {
+    const instances = needed.get(node.id);
+    return instances === undefined ? node : withInstances(node, instances);
+  });
+}
+
+/** The analysis would replace a guessed count. */
+const withInstances = (node: DesignNode, instances: number): DesignNode =>
+  confirmGuesses(withValues(node, { instances }), ["instances"]);
 
 /** Sets the hit rate of each cache and CDN for which the candidate neither typed one nor gave the data to compute it. */
 export function withHitRatios(design: Design, hitRatio: number): Design {
@@ -70,7 +93,7 @@ function withoutCount(node: DesignNode): DesignNode {
   return { ...node, settings: omit(node.settings ?? {}, "instances"), guessed: omit(node.guessed ?? {}, "instances") };
 }
 
-function isStateless(node: DesignNode): boolean {
+export function isStateless(node: DesignNode): boolean {
   const kind = catalog.get(node.kind);
   return kind !== undefined && isAutoSized(withoutCount(node), kind);
 }
