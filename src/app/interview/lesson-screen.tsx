@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState, useTransition } from "react";
 import { findById } from "#src/core/util/collections.ts";
 import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { EditorProvider } from "#src/editor/shared/editor-provider.tsx";
@@ -89,6 +89,7 @@ function LessonView({
 }: OpenLesson & { onFailure(reason: string): void }): ReactNode {
   const [chosen, setChosen] = useState<LessonFix | null>(null);
   const [tried, setTried] = useState<ReadonlyMap<LessonFix, LessonRun>>(new Map());
+  const [isSaving, startSaving] = useTransition();
   const after = chosen === null ? undefined : tried.get(chosen);
   const next = lessons[lessons.indexOf(lesson) + 1] ?? null;
   const overlay = lesson.event?.type === "scenario" ? "lesson" : undefined;
@@ -99,6 +100,10 @@ function LessonView({
     const run = await engine.call("run", { lesson, fix });
     if (run.ok) setTried((earlier) => new Map(earlier).set(fix, run.value));
     else onFailure(run.problem);
+  }
+
+  function openInEditor(): void {
+    if (!isSaving) startSaving(() => openAsNew((after ?? before).design, overlay));
   }
 
   return (
@@ -118,7 +123,7 @@ function LessonView({
           chosen={chosen}
           next={next}
           onChoose={(fix) => void choose(fix)}
-          onOpenInEditor={() => void openAsNew((after ?? before).design, overlay)}
+          onOpenInEditor={openInEditor}
           onNext={() => (next === null ? showLessons() : navigate({ screen: "lesson", id: next.id }))}
         />
       }

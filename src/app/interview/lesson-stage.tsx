@@ -65,13 +65,15 @@ function play(session: Session): void {
   simulate(session, [], { speed: isStill ? "max" : playbackSpeed });
 }
 
-/** After the run, the player returns to the last overload, so that the failure stays in view. */
+/** After the run, the player returns to the last burst that overloaded a component, so that the failure stays in view. */
 function LessonPlayer(): ReactNode {
   const session = useSessionCommands();
   const report = useShownRun((run) => run.report);
   const isLive = useUi(playbackSlice, (playback) => playback.isLive);
   useEffect(() => {
-    const overload = report?.series.findLast(({ nodes }) => nodes.some(isOverloaded));
+    const overload = report?.series.findLast(({ nodes }) =>
+      nodes.some((node) => isOverloaded(node) && node.arrivalsPerSecond > 0),
+    );
     if (report === null || overload === undefined || isLive) return;
     playbackCommands(session).seek(1000 * (overload.second + report.secondsPerPoint));
   }, [session, report, isLive]);

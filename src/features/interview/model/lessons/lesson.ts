@@ -37,7 +37,7 @@ export type LessonMetric = MetricSubject & { readonly label: string; readonly at
 export type MetricSubject =
   /** Counts all journeys, unless one is given. */
   | { readonly type: "failed"; readonly journey?: string }
-  | { readonly type: "p99" | "staleReads"; readonly journey: string }
+  | { readonly type: "peakP99" | "staleReads"; readonly journey: string }
   /** The busiest node counts. A node that only a fix adds is skipped until then. */
   | { readonly type: "utilization"; readonly nodes: readonly string[] }
   | { readonly type: "hitRatio" | "peakRate" | "quorumMiss"; readonly node: string }

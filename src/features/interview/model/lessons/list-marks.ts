@@ -4,6 +4,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { LessonSolution } from "./solve-lesson.ts";
 
 /** Returns a scenario's marks, and one for each component whose utilization alone would mislead a student. */
@@ -38,7 +39,9 @@ function markStaleStores({ data, nodes }: AnalysisReport, others: readonly Answe
   return sources.map(({ node }): AnswerMark => {
     const other = others.find((mark) => mark.node === node);
     const label = joinNonEmpty(["Stale reads", other?.role && other.label], ", ");
-    const { demandUtilization: utilization = null, demandPerSecond: ratePerSecond = 0 } = findById(nodes, node) ?? {};
+    const load = required(findById(nodes, node), "data store");
+    const utilization = load.demandUtilization;
+    const ratePerSecond = load.requestsPerSecond ?? load.demandPerSecond;
     return { ...(other ?? { node, utilization, ratePerSecond }), role: "cause", label };
   });
 }

@@ -1,50 +1,39 @@
 import { count } from "#src/analysis/advice/what-if/estimate-text.ts";
-import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { findById, maxOf, sumBy } from "#src/core/util/collections.ts";
-import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
 import type { MetricSubject } from "./lesson.ts";
 import type { LessonSolution } from "./solve-lesson.ts";
 
-export interface Measurement {
-  /** Infinite for a latency that has no bound. */
-  readonly value: number;
-  readonly text: string;
-}
-
 const formats: Readonly<Record<MetricSubject["type"], (value: number) => string>> = {
   failed: formatShare,
-  p99: formatLatency,
+  peakP99: formatLatency,
   staleReads: formatShare,
   quorumMiss: formatShare,
   utilization: formatUtilization,
   poolUtilization: formatUtilization,
-  hitRatio: formatShare,
-  peakRate: formatRateOf,
+  hitRatio: (ratio) => formatPercent(ratio, { digits: 2 }),
+  peakRate: formatRate,
   backlog: count,
   movedKeys: formatShare,
 };
 
 export const formatMetric = ({ type }: MetricSubject, value: number): string => formats[type](value);
 
-/** Reads a metric during the lesson's event, or at normal load if there's no event. */
-export function measureMetric(solution: LessonSolution, metric: MetricSubject): Measurement {
-  const value = readValue(solution, metric);
-  if (Number.isFinite(value)) return { value, text: formatMetric(metric, value) };
-  return { value, text: solution.answer === undefined ? "Overloaded" : "Timeout" };
-}
-
-function readValue(solution: LessonSolution, metric: MetricSubject): number {
+/** Reads a metric during the lesson's event, or at normal load. Staleness and key placement are always the latter. */
+export function measureMetric(solution: LessonSolution, metric: MetricSubject): number {
   const { report, answer, simulation } = solution;
   switch (metric.type) {
     case "failed":
       return sharesOf(required(outcomeOf(solution, metric.journey), "outcome")).failed;
-    case "p99":
-      return p99Of(solution, metric.journey) ?? Number.POSITIVE_INFINITY;
+    case "peakP99": {
+      const { series } = required(simulation, "simulation");
+      return maxOf(series, ({ journeys }) => findById(journeys, metric.journey)?.latencyMs.p99 ?? 0, 0);
+    }
     case "staleReads": {
       const { sources } = required(findById(report.data.journeys, metric.journey), "read journey");
       return sumBy(sources, ({ share, staleAfterTenMs }) => share * (staleAfterTenMs ?? 1));
@@ -77,14 +66,6 @@ function outcomeOf(solution: LessonSolution, journey: string | undefined): Journ
   if (answer?.impact) return (journey === undefined ? answer.impact : findById(answer.impact.journeys, journey))?.after;
   const journeys: readonly { id: string; outcome: JourneyOutcome | null }[] = simulation?.journeys ?? report.journeys;
   return journey === undefined ? designOutcome(journeys) : findById(journeys, journey)?.outcome;
-}
-
-/** A simulation gives the p99 of its worst interval. Null if requests time out, or their queue keeps growing. */
-function p99Of({ report, answer, simulation }: LessonSolution, id: string): number | null {
-  if (answer?.impact) return required(findById(answer.impact.journeys, id), "journey").p99Ms;
-  if (simulation) return maxOf(simulation.series, ({ journeys }) => findById(journeys, id)?.latencyMs.p99 ?? 0, 0);
-  const journey = required(findById(report.journeys, id), "journey");
-  return replaceLatency(journey, "p99", report) === null ? journey.latencyMs.p99 : null;
 }
 
 function utilizationOf({ report, answer }: LessonSolution, id: string): number | null | undefined {

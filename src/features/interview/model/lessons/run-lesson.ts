@@ -3,7 +3,7 @@ import type { AnswerMark, TimedImpact } from "#src/core/results/what-if-answer.t
 import { buildLessonDesign } from "./build-lesson-design.ts";
 import type { Lesson, LessonFix } from "./lesson.ts";
 import { listMarks } from "./list-marks.ts";
-import { formatMetric, type Measurement, measureMetric } from "./measure-metric.ts";
+import { formatMetric, measureMetric } from "./measure-metric.ts";
 import { solveLesson } from "./solve-lesson.ts";
 
 export interface LessonRequest {
@@ -14,8 +14,10 @@ export interface LessonRequest {
   readonly seed?: number;
 }
 
-export interface MetricResult extends Measurement {
+export interface MetricResult {
   readonly label: string;
+  readonly value: number;
+  readonly text: string;
   /** Null if the metric isn't part of the goal. */
   readonly goal: { readonly text: string; readonly isMet: boolean } | null;
 }
@@ -35,11 +37,12 @@ export function runLesson({ lesson, fix, seed = 1 }: LessonRequest): LessonRun {
   const solution = solveLesson(design, lesson.event, seed);
   const metrics = lesson.metrics.map((metric): MetricResult => {
     const { label, atMost } = metric;
-    const measurement = measureMetric(solution, metric);
-    if (atMost === undefined) return { ...measurement, label, goal: null };
+    const value = measureMetric(solution, metric);
+    const text = formatMetric(metric, value);
+    if (atMost === undefined) return { label, value, text, goal: null };
     const limit = formatMetric(metric, atMost);
-    const goal = { text: atMost === 0 ? limit : `≤ ${limit}`, isMet: measurement.value <= atMost };
-    return { ...measurement, label, goal };
+    const goal = { text: atMost === 0 ? limit : `≤ ${limit}`, isMet: value <= atMost };
+    return { label, value, text, goal };
   });
   const meetsGoal = metrics.every(({ goal }) => goal === null || goal.isMet);
   return { design, metrics, meetsGoal, impact: solution.answer?.impact ?? null, marks: listMarks(design, solution) };

@@ -45,7 +45,7 @@ Web -> Database (postgres, concurrency: 40, 80 rps each, 500 ms, variability: 0)
 journey Home: reads 1000/s { Visitors -> Web }`,
   event: { type: "simulation" },
   metrics: [
-    { type: "p99", journey: "home", label: "Peak p99 latency", atMost: 1000 },
+    { type: "peakP99", journey: "home", label: "Peak p99 latency", atMost: 1000 },
     { type: "peakRate", node: "database", label: "Peak database queries" },
   ],
   fixes: [
@@ -100,9 +100,10 @@ Modulo router -> Node 1, Node 2, Node 3, Node 4`,
       why: "Modulo hashing spreads keys evenly, but a key's node depends on N. When N changes, most keys map to another node, and their data has to move. Consistent hashing exists to avoid that.",
     },
     {
-      title: "Add a fifth node to the ring",
-      edit: "Router -> Node 5 (key-value-store, x1, 10000 rps each)",
-      why: "A new point splits only the arc that it lands on, which may not be the longest. The arcs stay unequal, so on a typical ring, the busiest node still gets far more than its share.",
+      title: "Give every node 25% more capacity",
+      edit: `Node 1 (12500 rps each), Node 2 (12500 rps each)
+Node 3 (12500 rps each), Node 4 (12500 rps each)`,
+      why: "The ring decides each node's share of the keys, and larger machines don't change it. You'd have to size every node for the unluckiest one, and leave the others mostly idle. The cluster already has enough capacity in total.",
     },
   ],
 };

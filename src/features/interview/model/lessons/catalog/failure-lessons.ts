@@ -5,7 +5,7 @@ export const circuitBreakers: Lesson = {
   topic: "Circuit breakers and retries",
   title: "An optional feature takes down the page",
   situation:
-    "Product pages show recommendations, but can load without them. Each page blocks a web thread until its calls return. Calls time out after 1 second. For ten minutes, the recommendation service hangs.",
+    "Product pages show recommendations, but can load without them. Each page blocks one of 100 web threads until its calls return. Calls time out after 1 second. For ten minutes, the recommendation service hangs.",
   design: `Shoppers 400/s read only -> Web (service, x2, concurrency: 50, 2000 rps each, 25 ms, holdsWorkerWhileWaiting: true, queueLimit: 100)
 Web -> Products DB (postgres, 5000 rps each)
 Web -> Recommendations (service, x2, 1000 rps each, 20 ms): optional, timeout 1s`,
@@ -20,7 +20,7 @@ Web -> Recommendations (service, x2, 1000 rps each, 20 ms): optional, timeout 1s
     {
       title: "Double the web server's threads",
       edit: "Web (concurrency: 100, 4000 rps each)",
-      why: "Threads in use = request rate × time per request. At 400 req/s and a 1-second timeout, the pages need 400 threads, so the new ones block too.",
+      why: "Threads in use = request rate × time per request. At 400 req/s and a 1-second timeout, the pages need 400 threads, so 200 run out just as 100 did.",
     },
     {
       title: "Add a circuit breaker",
@@ -42,7 +42,7 @@ journey Add: writes 500/s { Shoppers -> API -> Carts }
 journey View: reads 1000/s consistency: strong { Shoppers -> API -> Carts }`,
   event: { type: "scenario", effects: [{ type: "down", target: "carts", amount: 1, forMs: 600_000 }] },
   metrics: [
-    { type: "quorumMiss", node: "carts", label: "Reads that can miss the last write", atMost: 0 },
+    { type: "quorumMiss", node: "carts", label: "Possibly stale reads with all nodes up", atMost: 0 },
     { type: "failed", journey: "add", label: "Failed writes with a node down", atMost: 0.01 },
     { type: "failed", journey: "view", label: "Failed reads with a node down", atMost: 0.01 },
   ],
