@@ -45,14 +45,21 @@ test("a student tries every fix and opens the design in six actions, with the sa
   expect(input.actions).toBeLessThanOrEqual(6);
 });
 
-test("a link opens a simulated lesson, which ends on the failure and leads to the next", async ({ page }) => {
+test("a link opens a simulated lesson, which the editor replays, and which leads to the next", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/#/lesson/cache-stampedes");
   await expect(componentNode(page, "Database")).toContainText("Overloaded", afterStartup);
   await expectNoViolations(page, "a simulated lesson");
+  const simulation = page.getByRole("region", { name: "Simulation" });
+  const summary = await simulation.getByText(/^\d+ at \d+\ss, longest at Database$/).innerText();
+  await button(page, "Open in the editor").click();
+  await expect(designName(page)).toHaveValue("Cache stampedes");
+  await expect(simulation).toContainText(summary, afterStartup);
+
+  await page.goBack();
   await button(page, "Coalesce concurrent misses").press("Enter");
   await expect(button(page, "Coalesce concurrent misses Works")).toHaveAttribute("aria-pressed", "true");
-  await expect(page.getByRole("region", { name: "Simulation" })).toContainText(/Peak backlog\s*none/, afterStartup);
+  await expect(simulation).toContainText(/Peak backlog\s*none/, afterStartup);
   await button(page, "Next lesson").press("Enter");
   await expect(componentNode(page, "Replicas")).toContainText("Stale reads", afterStartup);
   await button(page, "All lessons").click();

@@ -92,7 +92,6 @@ function LessonView({
   const [isSaving, startSaving] = useTransition();
   const after = chosen === null ? undefined : tried.get(chosen);
   const next = lessons[lessons.indexOf(lesson) + 1] ?? null;
-  const overlay = lesson.event?.type === "scenario" ? "lesson" : undefined;
 
   async function choose(fix: LessonFix | null): Promise<void> {
     setChosen(fix);
@@ -103,7 +102,7 @@ function LessonView({
   }
 
   function openInEditor(): void {
-    if (!isSaving) startSaving(() => openAsNew((after ?? before).design, overlay));
+    if (!isSaving) startSaving(() => openAsNew((after ?? before).design, lesson.event?.type));
   }
 
   return (
