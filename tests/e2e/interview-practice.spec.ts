@@ -61,7 +61,7 @@ test("a chat design without delivery is asked about it first, and the review lis
     await expect(region(page, "Next steps")).toContainText(text);
 });
 
-test("a careful ride-hailing attempt closes its gap and repairs its failures", async ({ page }) => {
+test("a careful ride-hailing attempt gets three topics, and repairs a failure", async ({ page }) => {
   await startInterview(page, "Ride-hailing", "Senior");
   await pressButton(page, "Start designing");
   for (const line of [
@@ -73,11 +73,6 @@ test("a careful ride-hailing attempt closes its gap and repairs its failures", a
   ])
     await quickAdd(page, line);
   await confirmRoutes(page);
-
-  await expect(lastTurn(page)).toContainText("A redelivered message repeats calls from Matching service to Rides DB.");
-  await quickAdd(page, "Matching service -> Rides DB: idempotent update");
-  await expect(status(page)).toHaveText("That fixes it.");
-  await pressButton(page, "Continue");
 
   await goDeep(page, "ride-hailing", "Keep the latest positions in Redis.", "In-memory index by geographic cell");
   await expect(componentNode(page, "Driver lock")).toContainText("Down", { timeout: 30_000 });

@@ -275,14 +275,14 @@ async function readScores(page: Page): Promise<Record<string, number>> {
   return scores;
 }
 
-/** Both attempts draw this sound diagram, and leave its risk open. */
+/** Both attempts draw this sound diagram, which has an unscored risk. */
 async function drawPhotoSharing(page: Page): Promise<void> {
   await pressButton(page, "Start designing");
   await quickAdd(page, "Users -> Load balancer -> Backend -> Redis, Cassandra, S3, Kafka");
   await quickAdd(page, "Kafka -> Worker -> S3");
   await quickAdd(page, "Users -> CDN -> S3");
   await confirmRoutes(page);
-  await moveOn(page);
+  await pressButton(page, "From a cached copy of its metadata");
 }
 
 async function bluff(page: Page): Promise<void> {
@@ -342,7 +342,7 @@ test("a bluff scores below a careful attempt in every area that it skipped or fa
   await attemptCarefully(page);
   const careful = await readScores(page);
   for (const [area, score] of Object.entries(careful)) expect(bluffed[area], area).toBeLessThan(score);
-  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*asked about load/, longTimeout);
+  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*How much traffic/, longTimeout);
   await page.goto("./#/practice");
   await pressButton(region(page, "Suggested question"), "Start interview");
   await expect(currentPhase(page)).toHaveText("Scope");
