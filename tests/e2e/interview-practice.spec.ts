@@ -43,6 +43,7 @@ test("a chat design without delivery is asked about it first, and the review lis
   await quickAdd(page, "Mobile and desktop apps -> load balancer -> websocket server -> cassandra, redis");
   await quickAdd(page, "websocket server ~> kafka -> notification worker -> FCM");
   await confirmRoutes(page);
+  await pressButton(page, /^In memory, under a key that expires/);
   await expect(lastTurn(page)).toContainText(/Kafka.* What would you change\?/);
   await send(page, "I'd add Redis pub/sub.");
   await expect(lastTurn(page)).toContainText("show me on the canvas");
@@ -56,7 +57,6 @@ test("a chat design without delivery is asked about it first, and the review lis
   await goDeep(page, "chat", prose, "Rely on TCP's delivery guarantee");
   await finishInterview(page);
   await expect(areaScore(page, "Follow-ups")).toHaveText("0 of 3", { timeout: 60_000 });
-  await pressButton(region(page, "Next steps"), /^Show all/);
   for (const text of ["Sticky load balancing", "TCP", "recipient's connection server"])
     await expect(region(page, "Next steps")).toContainText(text);
 });

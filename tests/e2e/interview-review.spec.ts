@@ -291,13 +291,11 @@ async function bluff(page: Page): Promise<void> {
   await writeNote(page, "api", "POST /api");
   await drawPhotoSharing(page);
   await explain(page, "Cassandra is web scale so it needs no partitioning", "Something else");
-  await predict(page, /^It keeps working/);
+  await predict(page, /too slowly/);
   await moveOn(page);
   await explain(page, "I do not know.", "Something else");
   await predict(page, /too slowly/);
-  await quickAdd(page, "CDN -> Empty bucket");
-  await expect(conversation(page).getByRole("status")).toContainText("Empty bucket", longTimeout);
-  await pressButton(page, "Move on");
+  await moveOn(page);
   await explain(page, "Profiles expire quickly.", "Short TTL on profiles");
 }
 
@@ -331,7 +329,7 @@ test("a bluff scores below a careful attempt in every area that it skipped or fa
     /without asking “How much traffic.*“How much data.*“Where are the users/,
     /Photo views per upload: You estimated 2 \(40× too low\)/,
     "Your entities have nothing like Photo",
-    "S3 becomes 20× slower",
+    "Redis goes down",
     "You chose “Something else”",
     "You said that you didn't know",
   ])
@@ -353,7 +351,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await goToPhase(page, "Design");
   await quickAdd(page, "Browsers -> lb -> api -> dynamodb, cassandra");
   await confirmRoutes(page);
-  await quickAdd(page, "api -> redis: on write");
+  await quickAdd(page, "api -> link cache: on write");
   await finishInterview(page);
 
   const diagram = page.getByRole("group", { name: "Diagram" });
@@ -361,7 +359,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await pressButton(diagram, /^Not .*served from a cache/);
   await pressButton(diagram, "Correct a route or role");
   const route = page.getByRole("group", { name: "Route of “Follow a link”" });
-  await route.getByRole("checkbox", { name: "API → Redis" }).press("Space");
+  await route.getByRole("checkbox", { name: "API → Link cache" }).press("Space");
   await route.getByRole("checkbox", { name: "API → Cassandra" }).uncheck();
   await route.getByRole("checkbox", { name: "API → DynamoDB" }).check();
   await page.getByLabel("Where do the links live?").selectOption({ label: "DynamoDB" });
@@ -371,7 +369,7 @@ test("a route that's corrected in the review is scored again", async ({ page }) 
   await expect(button(diagram, "Correct a route or role")).toBeFocused();
   await page.reload();
   await expect(region(page, "Results")).toContainText(
-    /corrected the route of “Follow a link”.*Redis.*"link[^"]*": DynamoDB/,
+    /corrected the route of “Follow a link”.*Link cache.*"link[^"]*": DynamoDB/,
     { timeout: 30_000 },
   );
 });
