@@ -6,14 +6,19 @@ import { needsConfirmation } from "#src/features/interview/model/evaluation/conf
 import type { Recovery } from "#src/features/interview/model/evaluation/evaluate-recovery.ts";
 import type { ThrownCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { Bubble, Replies } from "../conversation/bubbles.tsx";
-import { useInterview, usePaths } from "../interview-context.ts";
+import { useEvaluation, useInterview, usePaths } from "../interview-context.ts";
 import { useRecovery } from "./use-failure-marks.ts";
 
 /** Shows live whether the design survives the active curveball. */
-export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: ThrownCurveball }): ReactElement | null {
+export function CurveballStatus({ thrown }: { readonly thrown: ThrownCurveball }): ReactElement | null {
+  const { curveball, recoveredAtMs } = thrown;
   const { log, round } = useInterview();
-  const result = useRecovery(curveball.id);
+  const { isFresh } = useEvaluation();
+  const latest = useRecovery(curveball.id);
   const isUnconfirmed = usePaths().some(needsConfirmation);
+  // A repair counts only after a check of its confirmed routes, so the failure must last until then.
+  const isPending = latest?.holds === true && !isUnconfirmed && !isFresh && recoveredAtMs === null;
+  const result = isPending ? null : latest;
   const passes = result?.holds === true && !isUnconfirmed;
   const feedback = findPrediction(round, curveball)?.asked.worked;
   const status = isUnconfirmed ? "Confirm the changed route to check your fix." : describeStatus(result, feedback);
@@ -25,6 +30,7 @@ export function CurveballStatus({ thrown: { curveball } }: { readonly thrown: Th
       <Replies>
         <Button
           size="small"
+          disabled={isPending}
           variant={passes ? "primary" : "default"}
           onClick={() => log.add({ type: "over", ball: curveball.id })}
         >
