@@ -1,5 +1,5 @@
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
-import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { once } from "#src/core/util/once.ts";
 import { withJourneyKeywords } from "../questions/journey-keywords.ts";
@@ -33,15 +33,10 @@ export interface AnalysisRequest {
 }
 
 /** Analyzes a design. A sketch keeps the fallbacks and replicas that were accepted as repairs of past failures. */
-export function analyzeRequest(
-  request: AnalysisRequest,
-  effects: readonly ScenarioEffect[] = [],
-): AnalyzedDesign | null {
+export function analyzeRequest(request: AnalysisRequest): AnalyzedDesign | null {
   const { repairs = [] } = request;
-  if (repairs.length === 0 || request.question.roles === undefined) return analyzeDiagram(request, effects);
-  const repaired = repairs.reduce(withRepair, analyzeDiagram(request, []));
-  if (repaired === null || effects.length === 0) return repaired;
-  return analyzeForEvaluation(repaired.design, repaired.requiredJourneys, effects, repaired.sketch);
+  const analyzed = analyzeDiagram(request);
+  return request.question.roles === undefined ? analyzed : repairs.reduce(withRepair, analyzed);
 }
 
 function withRepair(analyzed: AnalyzedDesign | null, failure: TargetedCurveball): AnalyzedDesign | null {
@@ -51,18 +46,12 @@ function withRepair(analyzed: AnalyzedDesign | null, failure: TargetedCurveball)
   return analyzeForEvaluation(design, analyzed.requiredJourneys, [], analyzed.sketch);
 }
 
-/**
- * Analyzes a design at the question's load: as a sketch if the question has roles, and otherwise as drawn. A sketch is
- * sized without `effects`, so a surge or an outage meets the capacity that normal peak load needs.
- */
-function analyzeDiagram(
-  { design: drawn, question, spec, confirmations }: AnalysisRequest,
-  effects: readonly ScenarioEffect[],
-): AnalyzedDesign | null {
+/** Analyzes a design at the question's load: as a sketch if the question has roles, and otherwise as drawn. */
+function analyzeDiagram({ design: drawn, question, spec, confirmations }: AnalysisRequest): AnalyzedDesign | null {
   const { roles } = question;
   const journeyIds = [...spec.journeys.keys()];
   const required = applySpec(withoutShapes(drawn), spec);
-  if (roles === undefined) return analyzeForEvaluation(required, journeyIds, effects);
+  if (roles === undefined) return analyzeForEvaluation(required, journeyIds);
 
   const typed = withThirdParties(required, roles);
   // The candidate confirms the paths that the design has, so those must not change.
@@ -99,7 +88,7 @@ function analyzeDiagram(
     confirmations,
     atBest: once(() => {
       const best = assumeBest(given);
-      return analyzeForEvaluation(withFallbackData(sizeComponents(best), placements), journeyIds, effects, {
+      return analyzeForEvaluation(withFallbackData(sizeComponents(best), placements), journeyIds, [], {
         ...sketch,
         scaling: best.scaling,
       });
@@ -107,5 +96,5 @@ function analyzeDiagram(
   };
   const given = applyFacts(assumed, question, sketch);
   const sized = withFallbackData(sizeComponents(given), placements);
-  return analyzeForEvaluation(sized, journeyIds, effects, sketch);
+  return analyzeForEvaluation(sized, journeyIds, [], sketch);
 }

@@ -67,7 +67,7 @@ export function evaluateRecovery(
 }
 
 /** Analyzes a design under a curveball's effects. A sketch's stateless components scale to meet them. */
-function analyzeDuring(analyzed: AnalyzedDesign, effects: readonly ScenarioEffect[]): AnalyzedDesign | null {
+export function analyzeDuring(analyzed: AnalyzedDesign, effects: readonly ScenarioEffect[]): AnalyzedDesign | null {
   const { design, requiredJourneys, sketch } = analyzed;
   if (effects.length === 0) return analyzed;
   if (sketch === null) return analyzeForEvaluation(design, requiredJourneys, effects);

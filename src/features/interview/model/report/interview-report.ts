@@ -25,6 +25,7 @@ import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, analyzeForEvaluation } from "../evaluation/analyzed-design.ts";
 import { confirmationsOf, repairsOf } from "../evaluation/confirmations.ts";
+import { analyzeDuring } from "../evaluation/evaluate-recovery.ts";
 import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
 import { hasAssumedCount, hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
 import { listNotes } from "../recording/list-notes.ts";
@@ -75,7 +76,8 @@ export function buildInterviewReport({
   const repairs = repairsOf(recording, designAt(endMs));
   const analyze = (atMs: number, effects: readonly ScenarioEffect[] = []) => {
     const spec = currentSpec(specOf(recording), roundOf(events.filter((event) => event.atMs <= atMs)));
-    return analyzeRequest({ design: designAt(atMs), question, spec, confirmations, repairs }, effects);
+    const analyzed = analyzeRequest({ design: designAt(atMs), question, spec, confirmations, repairs });
+    return analyzed && analyzeDuring(analyzed, effects);
   };
   // A sketch is shown as it was evaluated, with its components sized, so that its metrics agree with the results.
   const render: RenderDiagram = (atMs, name, effects) => {
