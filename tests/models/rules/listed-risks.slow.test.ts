@@ -254,3 +254,15 @@ it("advises a third member, and not a second instance, for a cluster of two", ()
   expect(outage?.prevention).toMatch(/^Run 3 members/);
   expect(outage?.evidence).not.toHaveProperty("instances");
 });
+
+it("reports a replica's stale reads once if only one of its journeys requires consistency", () => {
+  const { risks } = reportOf(
+    sketchFrom(`Users (client) -> API (service, x2) -> Primary (postgres), Replicas (read-replica)
+Primary => Replicas
+journey Save: writes 100/s { Users -> API -> Primary }
+journey Reload: reads 100/s consistency: read-your-writes { Users -> API -> Replicas }
+journey Browse: reads 100/s { Users -> API -> Replicas }`),
+  );
+  const stale = risks.filter(({ title }) => title.includes("their own writes"));
+  expect(stale.map(({ rule }) => rule)).toEqual(["database.replica-lag"]);
+});

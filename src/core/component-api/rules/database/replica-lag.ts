@@ -43,6 +43,7 @@ export const replicaLagRule: FailureRule<object> = {
   title: "Stale replica reads",
   firesWhen: "A journey requires read-your-writes or strong consistency, but reads from asynchronous replicas.",
   source: "Kleppmann 2017, Designing Data-Intensive Applications, ch. 5: problems with replication lag.",
+  supersedes: ["structure.read-after-write"],
   check: checkReplicaLag,
 };
 
@@ -53,6 +54,7 @@ export const eventualConsistencyRule: FailureRule<object> = {
   title: "Stale read after write",
   firesWhen: "A journey requires read-your-writes or strong consistency, but reads from an asynchronous replica.",
   source: "Vogels 2009, Eventually Consistent (CACM 52).",
+  supersedes: ["structure.read-after-write"],
   check: (context) =>
     checkReplicaLag(context, {
       detection: "HTTP 404 responses for newly created objects.",
