@@ -1,4 +1,5 @@
 import { utilizationState } from "#src/analysis/metrics/text/utilization-text.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount, formatUtilization } from "#src/core/util/format.ts";
 import {
@@ -29,7 +30,8 @@ export function blastRadiusAppearance(card: CardAppearance, mark: AnswerMark): C
   const loaded = shown === null ? empty : withUtilization(empty, shown, utilizationState(shown), mark.isFlow);
   if (role === null) return { ...loaded, state: "ok" };
   const state = roleStates[role];
-  // If the tag has the utilization, the card shows only its bar.
-  const status = label.includes(formatUtilization(utilization)) ? null : loaded.status;
+  // If the tag has the utilization, or the demand that saturates a cause, the card shows only its bar.
+  const isSaturatedCause = role === "cause" && mark.isFlow && saturates(utilization ?? 0);
+  const status = isSaturatedCause || label.includes(formatUtilization(utilization)) ? null : loaded.status;
   return { ...loaded, status, state, mark: { role, text: label, tone: roleTones[role] } };
 }

@@ -265,3 +265,8 @@ test.each([
   const mark = { node: api.id, role: "cause", label, utilization: 1.25 } as const;
   expect(blastRadiusAppearance(sketchAppearance(api, kindOf(api)), mark).status?.value).toBe(value);
 });
+
+test("a saturated cause shows only its tag's percentage if less than its demand reaches it", () => {
+  const mark = { node: api.id, role: "cause", label: "200% of capacity", utilization: 1.5, isFlow: true } as const;
+  expect(blastRadiusAppearance(sketchAppearance(api, kindOf(api)), mark).status).toBeNull();
+});
