@@ -19,12 +19,13 @@ test("a student tries every fix and opens the design in six actions, with the sa
   await input.clickOn(page.getByRole("link", { name: /^Queues/ }));
   await expect(page.getByRole("heading", { level: 1, name: "Orders pile up during a sale" })).toBeFocused(afterStartup);
   await expect(page).toHaveURL(/#\/lesson\/queues$/);
-  await expect(componentNode(page, "Consumer")).toContainText("150% of capacity");
+  await expect(componentNode(page, "Consumer")).toContainText("4 overloaded, 4 idle");
+  await expect(button(page, "Clear marks")).toBeHidden();
   await expect(page.getByRole("figure", { name: "Backlog over time" })).toBeVisible();
 
   await input.clickOn(button(page, "Run 16 consumers"));
   await expect(page.getByRole("heading", { name: "Why it doesn't work" })).toBeVisible();
-  await expect(componentNode(page, "Consumer")).toContainText("×16");
+  await expect(componentNode(page, "Consumer")).toContainText("4 overloaded, 12 idle");
   await expect(button(page, "Next lesson")).toBeHidden();
 
   await input.clickOn(button(page, "Use 16 partitions"));
@@ -48,10 +49,27 @@ test("a student tries every fix and opens the design in six actions, with the sa
 test("a link opens a simulated lesson, which the editor replays, and which leads to the next", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/#/lesson/cache-stampedes");
-  await expect(componentNode(page, "Database")).toContainText("Overloaded", afterStartup);
-  await expectNoViolations(page, "a simulated lesson");
   const simulation = page.getByRole("region", { name: "Simulation" });
-  const summary = await simulation.getByText(/^\d+ at \d+\ss, longest at Database$/).innerText();
+  await expect(simulation).toContainText("Simulation finished", afterStartup);
+  const summary = await simulation.getByText(/^[\d,]+ of [\d]+,\d+/).innerText();
+  const rate = await resultRow(page, /^Database queries/)
+    .getByRole("cell")
+    .nth(1)
+    .innerText();
+  const database = componentNode(page, "Database");
+  await expect(database).toContainText("Overloaded");
+  await expect(database).toContainText(rate);
+  const failed = await resultRow(page, /^Failed requests/)
+    .getByRole("cell")
+    .nth(1)
+    .innerText();
+  await expect(componentNode(page, "Visitors")).toContainText(failed);
+  const p99 = await resultRow(page, /p99/).getByRole("cell").nth(1).innerText();
+  await expect(simulation).toContainText(p99);
+  await expectNoViolations(page, "a simulated lesson");
+  await button(page, /^Stop/).click();
+  await expect(simulation).toBeHidden();
+  await expect(database).toContainText(rate);
   await button(page, "Open in the editor").click();
   await expect(designName(page)).toHaveValue("Cache stampedes");
   await expect(simulation).toContainText(summary, afterStartup);
@@ -59,7 +77,7 @@ test("a link opens a simulated lesson, which the editor replays, and which leads
   await page.goBack();
   await button(page, "Coalesce concurrent misses").press("Enter");
   await expect(button(page, "Coalesce concurrent misses Works")).toHaveAttribute("aria-pressed", "true");
-  await expect(simulation).toContainText(/Peak backlog\s*none/, afterStartup);
+  await expect(simulation).toContainText(/Failed requests\s*0 of 60,/, afterStartup);
   await button(page, "Next lesson").press("Enter");
   await expect(componentNode(page, "Replicas")).toContainText("Stale reads", afterStartup);
   await button(page, "All lessons").click();

@@ -1,7 +1,6 @@
-import { type ReactNode, useEffect } from "react";
-import { questionOf, questionTitle } from "#src/analysis/what-if/saved-questions.ts";
+import { type ReactNode, useEffect, useLayoutEffect } from "react";
+import { questionOf } from "#src/analysis/what-if/saved-questions.ts";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
-import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { keyBy, maxOf } from "#src/core/util/collections.ts";
 import { TimelineChart } from "#src/editor/analysis-pane/what-if/impact-chart.tsx";
 import type { Session } from "#src/editor/session/session.ts";
@@ -15,6 +14,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { Lesson } from "#src/features/interview/model/lessons/lesson.ts";
 import type { LessonRun } from "#src/features/interview/model/lessons/run-lesson.ts";
+import type { SimulatedMoment } from "#src/features/interview/model/lessons/solve-lesson.ts";
 import styles from "./lesson-stage.module.css";
 
 interface LessonStageProps {
@@ -28,8 +28,8 @@ export function LessonStage({ lesson, before, after }: LessonStageProps): ReactN
   const session = useSessionCommands();
   const run = after ?? before;
   useEffect(() => showRun(session, lesson, run), [session, lesson, run]);
-  if (lesson.event?.type === "simulation") return <LessonPlayer />;
-  if (lesson.event === undefined || before.impact === null) return null;
+  if (run.worstMoment !== null) return <LessonPlayer worstMoment={run.worstMoment} />;
+  if (lesson.event?.type !== "scenario" || before.impact === null) return null;
   const metric = lesson.metrics.some(({ type }) => type === "backlog") ? "backlog" : "allFailedPerSecond";
   const points = [before, run].flatMap(({ impact }) => impact?.timeline ?? []);
   if (maxOf(points, (point) => point[metric], 0) < 1) return null;
@@ -49,11 +49,11 @@ export function LessonStage({ lesson, before, after }: LessonStageProps): ReactN
 function showRun(session: Session, { event }: Lesson, { design, marks }: LessonRun): void {
   const change = diffDesigns(session.getStored(), design);
   if (!isEmpty(change)) session.applyRemoteChange(change);
-  const title = event?.type === "scenario" ? questionTitle(design, questionOf(event)) : "";
   const nodes = keyBy(marks, ({ node }) => node);
   // Even an empty set of marks hides the first limit, which would make a fixed design look broken.
+  // Without a title, they have no legend, whose button would clear them.
   if (event?.type === "simulation") play(session);
-  else uiStore(session).set(blastRadiusSlice, { title, nodes, cutEdges: new Set<string>() });
+  else uiStore(session).set(blastRadiusSlice, { title: "", nodes, cutEdges: new Set<string>() });
   refitDiagram(session);
 }
 
@@ -65,18 +65,15 @@ function play(session: Session): void {
   simulate(session, [], { speed: isStill ? "max" : playbackSpeed });
 }
 
-/** After the run, the player returns to the last burst that overloaded a component, so that the failure stays in view. */
-function LessonPlayer(): ReactNode {
+/** Unless the simulation is playing, the canvas shows the moment that the table describes. */
+function LessonPlayer({ worstMoment }: { readonly worstMoment: SimulatedMoment }): ReactNode {
   const session = useSessionCommands();
   const report = useShownRun((run) => run.report);
   const isLive = useUi(playbackSlice, (playback) => playback.isLive);
   useEffect(() => {
-    const overload = report?.series.findLast(({ nodes }) =>
-      nodes.some((node) => isOverloaded(node) && node.arrivalsPerSecond > 0),
-    );
-    if (report === null || overload === undefined || isLive) return;
-    playbackCommands(session).seek(1000 * (overload.second + report.secondsPerPoint));
-  }, [session, report, isLive]);
+    if (report !== null && !isLive) playbackCommands(session).seek(worstMoment.atMs);
+  }, [session, report, isLive, worstMoment]);
+  useLayoutEffect(() => showWithoutPlayback(session, worstMoment), [session, worstMoment]);
   return (
     <SimulationStage>
       <div className={styles["stage"]}>
@@ -86,4 +83,18 @@ function LessonPlayer(): ReactNode {
       </div>
     </SimulationStage>
   );
+}
+
+/**
+ * Shows a moment while a run is starting or stopped, in place of the analysis, whose averages hide a burst. Returns a
+ * cleanup function.
+ */
+function showWithoutPlayback(session: Session, { live }: SimulatedMoment): () => void {
+  const ui = uiStore(session);
+  function show(): void {
+    const playback = ui.get(playbackSlice);
+    if (playback.live === null) ui.set(playbackSlice, { ...playback, live });
+  }
+  show();
+  return ui.subscribe(playbackSlice, show);
 }

@@ -19,7 +19,7 @@ export interface Lesson {
 export type LessonEvent =
   /** A what-if scenario. */
   | { readonly type: "scenario"; readonly effects: readonly ScenarioEffect[] }
-  /** Something that only the simulator has, such as the expiry of a cached key. */
+  /** Something that only the simulator has, such as the expiry of a cached key. Metrics are for its worst second. */
   | { readonly type: "simulation" };
 
 export interface LessonFix {
@@ -37,8 +37,8 @@ export type LessonMetric = MetricSubject & { readonly label: string; readonly at
 export type MetricSubject =
   /** Counts all journeys, unless one is given. */
   | { readonly type: "failed"; readonly journey?: string }
-  | { readonly type: "peakP99" | "staleReads"; readonly journey: string }
+  | { readonly type: "p99" | "staleReads"; readonly journey: string }
   /** The busiest node counts. A node that only a fix adds is skipped until then. */
   | { readonly type: "utilization"; readonly nodes: readonly string[] }
-  | { readonly type: "hitRatio" | "peakRate" | "quorumMiss"; readonly node: string }
+  | { readonly type: "hitRatio" | "rate" | "idleInstances" | "quorumMiss"; readonly node: string }
   | { readonly type: "backlog" | "movedKeys" | "poolUtilization" };

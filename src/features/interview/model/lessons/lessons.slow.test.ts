@@ -2,13 +2,14 @@ import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { findById, groupBy, idsOf, maxBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { buildLessonDesign } from "./build-lesson-design.ts";
 import type { Lesson } from "./lesson.ts";
 import { lessons } from "./lessons.ts";
-import { runLesson } from "./run-lesson.ts";
+import { type LessonRun, runLesson } from "./run-lesson.ts";
 
 /** The fix that each lesson's explanations call right. Only the tests know it. */
 const rightFixes: Readonly<Record<string, string>> = {
@@ -16,7 +17,7 @@ const rightFixes: Readonly<Record<string, string>> = {
   caching: "Give the cache 12 GB",
   "cache-stampedes": "Coalesce concurrent misses",
   replicas: "Read from the primary after a save",
-  sharding: "Cache popular posts",
+  sharding: "Cache the viral post",
   queues: "Use 16 partitions",
   "rate-limiting": "Limit the partner to 200 req/s",
   indexing: "Index (customer_id, created_at)",
@@ -86,14 +87,44 @@ test("a data store that serves stale reads is marked until a fix makes them curr
 });
 
 test("a full pool and a limiter that rejects requests are marked as such", () => {
-  const labelsOf = (id: string, fixIndex: number): readonly string[] => {
-    const lesson = required(findById(lessons, id), id);
-    return runLesson({ lesson, fix: lesson.fixes[fixIndex] ?? null }).marks.map(({ label }) => label);
-  };
+  const labelsOf = (id: string, fixIndex: number): readonly string[] =>
+    runOf(id, fixIndex).marks.flatMap(({ role, label }) => (role === null ? [] : label));
   expect(labelsOf("connection-pooling", 0)).toEqual(["Out of connections"]);
   expect(labelsOf("connection-pooling", 2)).toEqual([]);
   // It lets through 200 of the partner's 2,000 req/s.
   expect(labelsOf("rate-limiting", 2)).toEqual(["Rejects 90%"]);
+});
+
+function runOf(id: string, fixIndex?: number): LessonRun {
+  const lesson = required(findById(lessons, id), id);
+  return runLesson({ lesson, fix: fixIndex === undefined ? null : required(lesson.fixes[fixIndex], "fix") });
+}
+
+const markOf = ({ marks }: LessonRun, id: string): AnswerMark | undefined => marks.find(({ node }) => node === id);
+
+test.each([undefined, 0, 2])("the worst moment of a stampede overloads the database, with fix %s", (fixIndex) => {
+  const { metrics, worstMoment } = runOf("cache-stampedes", fixIndex);
+  const database = worstMoment?.live.nodes.get("database");
+  expect(database).toMatchObject({ state: "overloaded", arrivalsPerSecond: metrics[1]?.value });
+});
+
+test("a database behind a full pool shows only the queries that reach it", () => {
+  const run = runOf("connection-pooling");
+  const [failed = 0, , rate, utilization] = run.metrics.map(({ value }) => value);
+  expect(rate).toBeCloseTo(1000 * (1 - failed));
+  expect(markOf(run, "database")).toMatchObject({ ratePerSecond: rate, utilization });
+});
+
+test("marks show idle consumers, a slowdown, and a replica's reads", () => {
+  expect(markOf(runOf("queues", 1), "consumer")?.label).toBe("4 overloaded, 12 idle");
+  expect(markOf(runOf("circuit-breakers"), "recommendations")?.label).toBe("500× slower");
+  expect(markOf(runOf("replicas"), "replicas")?.ratePerSecond).toBeCloseTo(6100);
+});
+
+test("the viral post gets half of the reads, and caching it evens out the shards", () => {
+  const evenShare = 4500 / 3;
+  expect(runOf("sharding").metrics[1]?.value).toBeCloseTo((4500 + evenShare) / 4000);
+  expect(runOf("sharding", 0).metrics[1]?.value).toBeCloseTo(evenShare / 4000);
 });
 
 test("a setting that the text syntax can't read is an error", () => {

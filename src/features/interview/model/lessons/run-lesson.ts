@@ -4,7 +4,7 @@ import { buildLessonDesign } from "./build-lesson-design.ts";
 import type { Lesson, LessonFix } from "./lesson.ts";
 import { listMarks } from "./list-marks.ts";
 import { formatMetric, measureMetric } from "./measure-metric.ts";
-import { solveLesson } from "./solve-lesson.ts";
+import { type SimulatedMoment, solveLesson } from "./solve-lesson.ts";
 
 export interface LessonRequest {
   readonly lesson: Lesson;
@@ -29,15 +29,18 @@ export interface LessonRun {
   /** The totals and the timeline of a scenario. */
   readonly impact: TimedImpact | null;
   readonly marks: readonly AnswerMark[];
+  /** The moment of a simulation that the metrics describe. */
+  readonly worstMoment: SimulatedMoment | null;
 }
 
 /** Solves the lesson's design with a fix, and decides whether it meets the goal. */
 export function runLesson({ lesson, fix, seed = 1 }: LessonRequest): LessonRun {
   const design = buildLessonDesign(lesson, fix);
   const solution = solveLesson(design, lesson.event, seed);
+  const marks = listMarks(design, solution);
   const metrics = lesson.metrics.map((metric): MetricResult => {
     const { label, atMost } = metric;
-    const value = measureMetric(solution, metric);
+    const value = measureMetric(solution, marks, metric);
     const text = formatMetric(metric, value);
     if (atMost === undefined) return { label, value, text, goal: null };
     const limit = formatMetric(metric, atMost);
@@ -45,5 +48,6 @@ export function runLesson({ lesson, fix, seed = 1 }: LessonRequest): LessonRun {
     return { label, value, text, goal };
   });
   const meetsGoal = metrics.every(({ goal }) => goal === null || goal.isMet);
-  return { design, metrics, meetsGoal, impact: solution.answer?.impact ?? null, marks: listMarks(design, solution) };
+  const { answer, worstMoment = null } = solution;
+  return { design, metrics, meetsGoal, impact: answer?.impact ?? null, marks, worstMoment };
 }

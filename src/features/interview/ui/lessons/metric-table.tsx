@@ -1,4 +1,4 @@
-import { Check, X } from "lucide-react";
+import { CircleCheck, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import type { LessonRun, MetricResult } from "#src/features/interview/model/lessons/run-lesson.ts";
@@ -38,7 +38,7 @@ function MetricCell({ metric }: { readonly metric: MetricResult | undefined }): 
   if (metric === undefined) return <td>{NO_VALUE}</td>;
   const { text, goal } = metric;
   if (goal === null) return <td>{text}</td>;
-  const Icon = goal.isMet ? Check : X;
+  const Icon = goal.isMet ? CircleCheck : CircleX;
   return (
     <td data-met={goal.isMet}>
       <Icon role="img" aria-label={goal.isMet ? "Meets the goal:" : "Misses the goal:"} />

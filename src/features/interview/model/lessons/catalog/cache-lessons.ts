@@ -28,7 +28,7 @@ API -> Catalog DB (postgres, 3000 rps each): on miss`,
     {
       title: "Give the cache 12 GB",
       edit: "Cache (memoryBytes: 12 GB)",
-      why: "The products that shoppers read didn't fit, so the cache evicted them before their next read. The database gets the misses, so watch the miss ratio: going from 80% to 90% hits halves its load. Some products are far more popular than others, so the cache doesn't need the whole catalog.",
+      why: "The products that shoppers read didn't fit, so the cache evicted them before their next read. The database gets only the misses, so its load falls in proportion to them. Some products are far more popular than others, so the cache doesn't need the whole catalog.",
     },
   ],
 };
@@ -36,17 +36,18 @@ API -> Catalog DB (postgres, 3000 rps each): on miss`,
 export const cacheStampedes: Lesson = {
   id: "cache-stampedes",
   topic: "Cache stampedes",
-  title: "The home page stalls again and again",
+  title: "The home page fails again and again",
   situation:
     "The home page gets 1,000 req/s, and is cached for 15 seconds. On a miss, the web server builds it with a database query that takes half a second.",
   design: `Visitors (client) -> Web (service, x2, 2000 rps each)
 Web -> Cache (cache, x1, keys: 1, TTL 15s)
-Web -> Database (postgres, concurrency: 40, 80 rps each, 500 ms, variability: 0): on miss
+Web -> Database (postgres, concurrency: 40, 80 rps each, 500 ms, variability: 0, queueLimit: 40): on miss
 journey Home: reads 1000/s { Visitors -> Web }`,
   event: { type: "simulation" },
   metrics: [
-    { type: "peakP99", journey: "home", label: "Peak p99 latency", atMost: 1000 },
-    { type: "peakRate", node: "database", label: "Peak database queries" },
+    { type: "failed", label: "Failed requests in the worst second", atMost: 0.01 },
+    { type: "rate", node: "database", label: "Database queries in that second" },
+    { type: "p99", journey: "home", label: "Latency of the slowest 1% (p99)" },
   ],
   fixes: [
     {
@@ -57,12 +58,12 @@ journey Home: reads 1000/s { Visitors -> Web }`,
     {
       title: "Coalesce concurrent misses",
       edit: "Cache (coalesceMisses: true)",
-      why: "When the page expired, every request missed and ran the same query, until the first one refilled the cache. That's a cache stampede. With request coalescing, also called single flight or a mutex, one request runs the query and the others wait for its result. To remove that wait too, serve the stale page during the refresh.",
+      why: "When the page expired, every request missed and ran the same query, until the first one refilled the cache. That's a cache stampede. With request coalescing, also called single flight, one request runs the query and the others wait for its result. To remove that wait too, serve the stale page during the refresh.",
     },
     {
       title: "Double the database's capacity",
-      edit: "Database (concurrency: 80, 160 rps each)",
-      why: "The burst clears sooner, but the database still runs the same query for every request that missed. You pay for capacity that's idle between expiries, and the burst grows with your traffic.",
+      edit: "Database (concurrency: 80, 160 rps each, queueLimit: 80)",
+      why: "The database accepts more of the burst, but it still gets the same query from every request that missed. You pay for capacity that's idle between expiries, and the burst grows with your traffic.",
     },
   ],
 };

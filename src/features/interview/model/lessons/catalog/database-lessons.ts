@@ -38,12 +38,13 @@ export const connectionPooling: Lesson = {
   topic: "Connection pooling",
   title: "Requests fail while the database has capacity",
   situation:
-    "Two API instances send 1,000 queries/s to a database. A query takes 20 ms, and each instance has a pool of 5 connections.",
+    "Two API instances get 1,000 req/s. Each request needs a 20 ms database query, and each instance has a pool of 5 connections.",
   design: `Users 1000/s read only -> API (service, x2, 2000 rps each)
 API -> Database (postgres, concurrency: 64, 3200 rps each, 20 ms, maxConnections: 100): (connection pool: 5)`,
   metrics: [
     { type: "failed", label: "Failed requests", atMost: 0.01 },
     { type: "poolUtilization", label: "Pool utilization" },
+    { type: "rate", node: "database", label: "Queries that reach the database" },
     { type: "utilization", nodes: ["database"], label: "Database utilization" },
   ],
   fixes: [
@@ -53,7 +54,7 @@ API -> Database (postgres, concurrency: 64, 3200 rps each, 20 ms, maxConnections
       why: "Requests wait in the API for a free connection, before they reach the database. More cores let it run more queries at once, but the pools still send only ten at a time.",
     },
     {
-      title: "Put PgBouncer before the database",
+      title: "Add a connection pooler (PgBouncer)",
       edit: `remove API -> Database
 API -> PgBouncer (poolSize: 50): (connection pool: 5)
 PgBouncer -> Database`,
@@ -75,10 +76,10 @@ export const replicas: Lesson = {
     "Writes go to the primary, and all reads go to its replicas. After users save their profile, the page reloads at once, and shows the old one.",
   design: `Users (client) -> API (service, x6, 2000 rps each)
 API -> Primary (postgres, 4000 rps each), Replicas (read-replica, x3, 4000 rps each)
-Primary => Replicas: networkMs=30
+Primary => Replicas: "replication", networkMs=30
 journey Save: writes 100/s { Users -> API -> Primary }
 journey Reload: reads 100/s consistency: read-your-writes { Users -> API -> Replicas }
-journey Browse: reads 6000/s { Users -> API -> Replicas }`,
+journey Browse: reads 6000/s consistency: eventual { Users -> API -> Replicas }`,
   metrics: [
     { type: "staleReads", journey: "reload", label: "Stale reads 10 ms after a save", atMost: 0 },
     { type: "failed", label: "Failed requests", atMost: 0.01 },
@@ -109,9 +110,10 @@ export const sharding: Lesson = {
   topic: "Sharding and hot keys",
   title: "A viral post overloads one shard",
   situation:
-    "Posts are sharded by a hash of their ID, over three shards. One post goes viral, and gets about half of all reads.",
+    "Posts are sharded by a hash of their ID, over three shards. One post goes viral, and gets half of all reads.",
+  // At this skew, the most popular key gets 50% of the reads.
   design: `Readers 9k/s read only -> API (service, x8, 2000 rps each)
-API -> Router (shard-router, 50000 rps each, keys: 1000000, keySkew: 1.8)
+API -> Router (shard-router, 50000 rps each, keys: 1000000, keySkew: 1.7286)
 Router -> Shard 1 (shard, 4000 rps each), Shard 2 (shard, 4000 rps each), Shard 3 (shard, 4000 rps each)`,
   metrics: [
     { type: "failed", label: "Failed requests", atMost: 0.01 },
@@ -123,9 +125,11 @@ Router -> Shard 1 (shard, 4000 rps each), Shard 2 (shard, 4000 rps each), Shard 
   ],
   fixes: [
     {
-      title: "Cache popular posts",
-      edit: `API -> Cache (cache, x1, keys: 1000000, skew: 1.8, memoryBytes: 100 MB, TTL 5s)
-API -> Router: on miss`,
+      title: "Cache the viral post",
+      // The router's skew describes the reads that reach it, and the hot key is no longer among them.
+      edit: `API -> Cache (cache, x1, hitRatio: 50%, TTL 5s)
+API -> Router: on miss
+Router (keySkew: 0)`,
       why: "Sharding spreads different keys, but all requests for one key go to one shard. A key that's read this often is ideal for a cache, even with a TTL of a few seconds. A key that's hot for writes needs another fix, such as splitting it into several keys.",
     },
     {

@@ -5,7 +5,7 @@ export const circuitBreakers: Lesson = {
   topic: "Circuit breakers and retries",
   title: "An optional feature takes down the page",
   situation:
-    "Product pages show recommendations, but can load without them. Each page blocks one of 100 web threads until its calls return. Calls time out after 1 second. For ten minutes, the recommendation service hangs.",
+    "Product pages show recommendations, but can load without them. Each page blocks one of 100 web threads until its calls return. Calls time out after 1 second. For ten minutes, the recommendation service takes 10 seconds instead of 20 ms.",
   design: `Shoppers 400/s read only -> Web (service, x2, concurrency: 50, 2000 rps each, 25 ms, holdsWorkerWhileWaiting: true, queueLimit: 100)
 Web -> Products DB (postgres, 5000 rps each)
 Web -> Recommendations (service, x2, 1000 rps each, 20 ms): optional, timeout 1s`,
@@ -15,7 +15,7 @@ Web -> Recommendations (service, x2, 1000 rps each, 20 ms): optional, timeout 1s
     {
       title: "Retry twice, with backoff",
       edit: "Web -> Recommendations: (retries: 2, backoffMs: 100)",
-      why: "Retries help with brief, random errors. Against a service that hangs, every attempt times out, so each page blocks its thread three times as long, and the struggling service gets more attempts per page.",
+      why: "Retries help with brief, random errors. Against a service that stays slow, every attempt times out, so each page blocks its thread three times as long, and the struggling service gets more attempts per page.",
     },
     {
       title: "Double the web server's threads",
@@ -35,7 +35,7 @@ export const quorums: Lesson = {
   topic: "Quorums",
   title: "Reads miss the latest write",
   situation:
-    "Three nodes each store a replica of every cart. A write waits for W = 1 of them, and a read asks R = 1. Reads must see the latest write, and carts must keep working while a node is down.",
+    "Every cart has a replica on each of N = 3 nodes. A write waits for W = 1 of them, and a read asks R = 1. Reads must see the latest write, and carts must keep working while a node is down.",
   design: `Shoppers (client) -> API (service, x2, 2000 rps each)
 API -> Carts (cassandra, x3, replicas: 3, writeQuorum: 1, readQuorum: 1)
 journey Add: writes 500/s { Shoppers -> API -> Carts }

@@ -88,6 +88,7 @@ API ~> Orders (kafka, x3, 4 partitions) -> Consumer (worker, x8, concurrency: 1,
   event: { type: "scenario", effects: [{ type: "traffic", amount: 3, forMs: 600_000 }] },
   metrics: [
     { type: "backlog", label: "Peak backlog of orders", atMost: 1000 },
+    { type: "idleInstances", node: "consumer", label: "Idle consumers" },
     { type: "failed", label: "Failed requests" },
   ],
   fixes: [
