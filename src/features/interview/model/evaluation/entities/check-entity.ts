@@ -287,6 +287,6 @@ function missedRead(subject: Subject, reader: JourneyPath, unfilled: readonly st
     subject,
     at,
     `${journey} reads ${stores}, and ${home === "" ? `nothing gives it the ${entity.plural}` : `the ${entity.plural} are in ${home}`}`,
-    `Have ${journey} read ${home || `a store that has the ${entity.plural}`}, or a copy that a miss, a worker, or a change stream fills.`,
+    `Have ${journey} read ${home || `a store that has the ${entity.plural}`}, or a cache or an index that gets its data.`,
   );
 }

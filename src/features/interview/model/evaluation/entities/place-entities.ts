@@ -9,7 +9,7 @@ import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { listedHolders } from "#src/core/design/entities/holders.ts";
 import { entityName, journeyName } from "#src/core/design/names.ts";
-import { callsFrom, edgesFrom } from "#src/core/design/queries.ts";
+import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Question, QuestionEntity, SharedRoleId } from "../../questions/question.ts";
@@ -100,7 +100,10 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
     // A service is named for the records that it handles, so only a hint says that it holds them.
     const own = holdsData(design, node.id) ? words.own : (entity.hints ?? []);
     const contents = guessContents(design, node, { ...words, own });
-    return contents !== "named" && isOutput(design, node, contents, words, awaited) ? "open" : contents;
+    // One index can serve several derived entities, so being named for another doesn't rule this one out.
+    const isShared = origin !== undefined && contents === "taken" && fillsAny(design, node, ["search-index", "cache"]);
+    const isFilled = isOutput(design, node, isShared ? "unrelated" : contents, words, awaited);
+    return contents !== "named" && isFilled ? "open" : contents;
   });
   const hasContents = (id: string, ...wanted: readonly Contents[]): boolean =>
     nodesOf(design, [id]).some((node) => wanted.includes(contentsOf(node)));
@@ -126,7 +129,8 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
       };
     });
   const rules = origin ? rulesForCopy(origin) : rulesForSource(design, options, words, writers.length > 0);
-  const holders = answer ?? suggestHolders(design, options, rules, usualTypes);
+  const primaries = options.filter(({ node }) => !isReplica(design, node));
+  const holders = answer ?? suggestHolders(design, primaries, rules, usualTypes);
   const given = writers.length === 0 && origin === undefined ? holders.filter((id) => isIn(design, id, "store")) : [];
   const keepers = holders.filter((id) => options.some(({ node, isWritten }) => node.id === id && isWritten));
   const sources = given.length > 0 || writers.length > 0 || origin ? [...given, ...keepers] : holders;
@@ -155,6 +159,13 @@ function isOnlyMaintained(design: Design, id: string, awaited: ReadonlySet<strin
   const targets = jobs.flatMap((job) => edgesFrom(design, job.id).map(({ target }) => target));
   const isDatabase = (node: DesignNode): boolean => fillsAny(design, node, ["database"]);
   return jobs.length > 0 && edgesFrom(design, id).length === 0 && nodesOf(design, targets).every(isDatabase);
+}
+
+/** A replica has only what its primary has, so drawing one must not move an entity. */
+function isReplica(design: Design, { id, kind }: DesignNode): boolean {
+  return edgesTo(design, id).some(
+    ({ source, settings }) => settings?.["mode"] === "replication" && design.nodes.get(source)?.kind === kind,
+  );
 }
 
 /** A service that calls nothing keeps its data in memory. */
