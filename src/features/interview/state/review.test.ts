@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import { type EvaluationRequest, evaluateDesign } from "#src/features/interview/model/evaluation/evaluate-design.ts";
+import { feedbackEvent } from "#src/features/interview/model/recording/feedback.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { openSession } from "#tests/support/editor/session.ts";
@@ -70,7 +71,7 @@ test("reviewing an unfinished interview doesn't advance its clock", () => {
   expect(log.store.getState().nowMs).toBe(minuteMs);
 });
 
-test("a candidate in a second window sees no level until the interviewer shares scores", () => {
+test("a candidate in a second window sees no level until the interviewer shares scores or feedback", () => {
   const led = appendSteps({ ...complete, events: complete.events.slice(0, 1) }, { type: "lead", isLed: true });
   const score = {
     type: "mark",
@@ -83,6 +84,9 @@ test("a candidate in a second window sees no level until the interviewer shares 
     atMs: 0,
   } as const;
   const scored = [true, false].map((isPrivate) => ({ ...led, events: [...led.events, { ...score, isPrivate }] }));
+  const feedback = { ...feedbackEvent("Good work."), by: "interviewer", seq: 99, atMs: 0 };
+  const shared = { ...led, events: [...led.events, feedback] };
+  expect(openReview(shared).reviewState().hidesRatings).toBe(false);
   expect([complete, led, ...scored].map((one) => openReview(one).reviewState().hidesRatings)).toEqual([
     false,
     true,

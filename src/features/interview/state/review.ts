@@ -9,6 +9,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
+import { listFeedback } from "#src/features/interview/model/recording/feedback.ts";
 import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { createReplay } from "#src/features/interview/model/recording/replay.ts";
 import type { ReferenceComparison } from "#src/features/interview/model/report/compare-with-reference.ts";
@@ -37,8 +38,9 @@ export interface ReviewState {
   readonly speed: (typeof playbackSpeeds)[number];
   readonly analysis: RecordingAnalysis | null;
   readonly summary: InterviewSummary | null;
-  /** True for a candidate whose interviewer hasn't shared the full question or, in an older recording, scores. */
+  /** True for a candidate whose interviewer hasn't shared the full question or, without a room, feedback. */
   readonly hidesRatings: boolean;
+  readonly isInRoom: boolean;
   readonly failure: string | null;
 }
 
@@ -80,7 +82,8 @@ export function startReview(
     const { events } = recording;
     const round = roundOf(events);
     const hasScores = events.some(({ type, by }) => type === "mark" && by !== candidate);
-    const isWithheld = membership === null ? round.isLed && !hasScores : !membership.isHandedOver;
+    const isShared = hasScores || listFeedback(recording).length > 0;
+    const isWithheld = membership === null ? round.isLed && !isShared : !membership.isHandedOver;
     const hidesRatings = log.by === candidate && (isWithheld || recording.question.copyOf !== undefined);
     return { recording, round, hidesRatings, entries: buildTimelineEntries(recording), endMs: endTimeOf(events) };
   }
@@ -92,6 +95,7 @@ export function startReview(
     speed: 4,
     analysis: null,
     summary: null,
+    isInRoom: membership !== null,
     failure: null,
   }));
   const { getState, setState } = store;
