@@ -327,7 +327,7 @@ test("a bluff scores below a careful attempt in every area that it skipped or fa
   await pressButton(nextSteps, /^Show all/);
   for (const gap of [
     /without asking “How much traffic.*“How much data.*“Where are the users/,
-    /Photo views per upload: You estimated 2 \(40× too low\)/,
+    /Photo views per upload: Your estimate comes to 2 \(40× too low\)/,
     "Your entities have nothing like Photo",
     "Redis goes down",
     "You chose “Something else”",

@@ -27,7 +27,7 @@ test(guide, async ({ page }) => {
     await page.getByRole("group", { name: /^Text: Estimates/ }).dblclick();
     await page.keyboard.type("1B/day * 3");
     await button(page, "Check my notes").click();
-    await expectQuotation(chat, "You estimated");
+    await expectQuotation(chat, "Your estimate comes to");
     await button(page, "Start designing").click();
   });
 

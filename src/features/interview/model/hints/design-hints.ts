@@ -12,6 +12,7 @@ import type { StepState } from "../round/step-state.ts";
 import {
   causeGuidance,
   criticalPathGuidance,
+  dataPathGuidance,
   degradationGuidance,
   dimensionGuidance,
   type Guidance,
@@ -115,6 +116,7 @@ function describeUnmet(recording: Recording, condition: EvaluatedCondition): Pro
 
 /** A missing role or an overload fails checks of every kind, so its hints take priority over the check's own. */
 function guidanceForCause(cause: string, question: Question): Guidance | undefined {
+  if (cause.startsWith("data ")) return dataPathGuidance;
   const missing = /^missing (.+)$/.exec(cause)?.[1];
   return missing === undefined ? causeGuidance.get(cause) : guidanceForSelectors(missing.split(","), question);
 }

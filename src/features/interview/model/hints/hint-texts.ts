@@ -19,6 +19,11 @@ export const criticalPathGuidance: Guidance = guidance(
   "The critical path is the chain of sync calls behind a response. Each call on it adds latency, and its failure fails the request.",
 );
 
+export const dataPathGuidance: Guidance = guidance(
+  "Which store gets this data when it's written, and how does it get to the store that this request reads?",
+  "Data needs an unbroken chain from its writer to its reader. Either both use one store, or a cache miss, replication, or a worker copies the data.",
+);
+
 export const redundancyGuidance: Guidance = guidance(
   "Pick any one machine and turn it off. Do requests still succeed?",
   "A single point of failure is a component with nothing to take over for it. Stateless services need several instances behind a load balancer, and databases need a failover replica.",

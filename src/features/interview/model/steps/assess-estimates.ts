@@ -20,7 +20,9 @@ export const knownNumbers = ({ numbers }: Question): readonly Expected[] =>
 export function describeEstimate(estimate: number | null, { unit, value, from }: Expected, ifMissing = ""): string {
   const { format } = estimateUnitFormats[unit];
   const given =
-    estimate === null ? ifMissing : `You estimated ${format(estimate)} (${describeEstimateError(estimate, value)}).`;
+    estimate === null
+      ? ifMissing
+      : `Your estimate comes to ${format(estimate)} (${describeEstimateError(estimate, value)}).`;
   if (estimate !== null && errorFactor(estimate, value) < 1.1) return given;
   return `${given} Answer: ${format(value)}, from ${from}.`;
 }
