@@ -7,6 +7,7 @@ import {
   type PreparedCurveball,
   throwCurveballEvents,
 } from "#src/features/interview/model/curveballs/throw-curveball.ts";
+import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import type { AnalysisRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { hintRepair } from "#src/features/interview/model/evaluation/failures/find-repair.ts";
@@ -65,6 +66,11 @@ function requestOf(recording: Recording): AnalysisRequest {
   return { design, question: recording.question, spec: specOf(recording), confirmations };
 }
 
+function listMisses(recording: Recording): ReadonlyMap<string, string> {
+  const { conditions } = analyzeRecording(recording);
+  return new Map(conditions.flatMap(({ id, result }) => (result.holds === false ? [[id, result.found]] : [])));
+}
+
 const counts = { diagrams: 0, withoutFailure: 0, asked: 0, survived: 0, repaired: 0, unfair: 0 };
 afterAll(() => {
   expect(counts.repaired).toBeGreaterThan(0);
@@ -82,8 +88,14 @@ function followHint(before: Recording, failure: PreparedCurveball): void {
   if (holds) return;
   const hint = hintRepair({ ...request, active: { ...failure, spec: request.spec } });
   const repaired = (hint && applyRepair(request.design, hint.repair)) ?? expect.unreachable(found);
-  const result = recoveryOf(requestOf(withConfirmed(recording, repaired)), failure);
+  const after = withConfirmed(recording, repaired);
+  const result = recoveryOf(requestOf(after), failure);
   expect(result.holds, `${failure.curveball.says} ${hint?.text} ${result.found}`).toBe(true);
+  const { id } = failure.curveball;
+  const ended = appendSteps(after, { type: "recovered", ball: id, sinceMs: 0 }, { type: "over", ball: id });
+  const known = listMisses(before);
+  const added = [...listMisses(ended)].filter(([condition]) => !known.has(condition));
+  expect(added, `${hint?.text} must not cost a condition`).toEqual([]);
 }
 
 test.each(listDiagrams())("$title: following the hint repairs each solo failure", async ({ questionId, draw }) => {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { hasZones } from "#src/analysis/what-if/format-what-if.ts";
 import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/api/api.ts";
+import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { indexById } from "#src/core/util/collections.ts";
@@ -10,6 +11,7 @@ import { mainEventCount, type PreparedCurveball } from "#src/features/interview/
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { nodesOn, pathsOf, targetsOf } from "#src/features/interview/model/evaluation/failures/find-targets.ts";
+import { isWaitedFor } from "#src/features/interview/model/evaluation/is-waited-for.ts";
 import { isIn } from "#src/features/interview/model/evaluation/node-queries.ts";
 import { scaleStateless } from "#src/features/interview/model/evaluation/sketch/size-components.ts";
 import { type Impact, impacts } from "#src/features/interview/model/questions/curveball-schema.ts";
@@ -63,6 +65,9 @@ function outcomeInWhatIf(analyzed: AnalyzedDesign, { curveball, prediction }: Pr
   return brief && (brief.phases ?? [brief]).some(({ journeys }) => journeys.some(isOwn)) ? "failover" : "nothing";
 }
 
+const isSlowWorker = (analyzed: AnalyzedDesign, { type, target = "" }: ScenarioEffect): boolean =>
+  type === "slow" && isIn(analyzed.design, target, "server") && !isWaitedFor(analyzed, target);
+
 test.each(sampleOf(questions, 30))(
   "$id: each event has the what-if outcome, and a useless addition is no repair",
   async (question) => {
@@ -78,7 +83,9 @@ test.each(sampleOf(questions, 30))(
     const expected = question.curveBalls.slice(0, mainEventCount).map(({ id, outcome }) => [id, outcome]);
     expect(events.map((event) => [event.curveball.id, outcomesOf(event)[0]])).toEqual(expected);
     for (const event of events) {
-      const { id } = event.curveball;
+      const { id, outcome } = event.curveball;
+      // Workers scale by themselves, so no diagram fails if they slow down.
+      if (outcome === "nothing" && event.effects.every((effect) => isSlowWorker(analyzed, effect))) continue;
       const weak = event.isHandled ? weaken(request, event) : request.design;
       if (weak === null) continue;
       const { holds, found, supposed = [] } = recoveryOf(request, event, withUselessStores(weak, event));

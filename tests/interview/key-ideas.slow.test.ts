@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { keyIdeaQuestion } from "#src/features/interview/model/conversation/key-idea-question.ts";
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { evaluateConditions, isScored } from "#src/features/interview/model/evaluation/conditions.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
+import { keyIdeaQuestion } from "#src/features/interview/model/round/key-idea-question.ts";
 import { summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";

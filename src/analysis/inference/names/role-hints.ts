@@ -1,3 +1,4 @@
+import { isNamedStandby } from "#src/analysis/sets/peer-key.ts";
 import { hasAny, stemsOf, type Tokens, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
@@ -131,6 +132,15 @@ const hasOnlyVerb =
 
 export const isRead = hasOnlyVerb("read get fetch query lookup");
 export const isInvalidation = hasOnlyVerb("invalidate evict purge");
+
+const synchronousTokens: Tokens = tokenize("sync synchronous synchronously");
+
+export const isLabeledSynchronous = ({ name = "" }: DesignEdge): boolean => hasAny(tokenize(name), synchronousTokens);
+
+/** Returns true for an unlabeled connection to a component such as "Orders DB standby". */
+export function leadsToStandby(design: Design, { name, target }: DesignEdge): boolean {
+  return name === undefined && isNamedStandby(tokenize(nodeName(design, target)));
+}
 
 const standbyTokens: Tokens = tokenize("standby secondary second backup fallback failover replica");
 

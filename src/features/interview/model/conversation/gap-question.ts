@@ -8,7 +8,7 @@ import { appliesAtLevel, type Test } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
-import { keyIdeaQuestion } from "./key-idea-question.ts";
+import { keyIdeaQuestion } from "../round/key-idea-question.ts";
 
 const questionIdOf = ({ id }: Gap): string => `gap ${id}`;
 
@@ -50,7 +50,7 @@ function gapQuestion(gap: Gap, recording: Recording): FollowUpQuestion {
     keyIdeaQuestion(recording.question, gap.condition?.result.keyIdea) ?? {
       ...proseQuestion(questionIdOf(gap), toQuestion(describeGap(gap, recording))),
       about: gap.at,
-      worked: gap.condition ? "" : `Plimsoll doesn't grade prose, so compare your answer with this fix. ${gap.advice}`,
+      worked: gap.condition ? "" : gap.advice,
       idea: `${gap.title}. ${gap.advice}`,
     }
   );

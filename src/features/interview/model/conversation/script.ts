@@ -9,10 +9,10 @@ import type { Recording } from "../recording/recording.ts";
 import type { InterviewEvent } from "../round/events.ts";
 import { type FollowUpQuestion, isGapQuestion } from "../round/follow-up-question.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
+import { isKeyIdeaQuestion } from "../round/key-idea-question.ts";
 import { mainPhaseOf } from "../round/phases.ts";
 import { findOpenQuestion, isSettled } from "../round/prompt-state.ts";
 import { deepDiveStep } from "../round/step-state.ts";
-import { isKeyIdeaQuestion } from "./key-idea-question.ts";
 
 /** A gap in the diagram, an authored deep dive, an authored prose question, or a failure event. */
 export type PromptKind = "gap" | "topic" | "question" | "failure";
@@ -56,7 +56,7 @@ export const openFollowUps = ({ question }: Recording, round: Round): readonly F
   question.followUps
     .map(({ asks, listensFor }, index) => ({
       ...proseQuestion(`follow-up ${index + 1}`, asks),
-      worked: `A strong answer: ${listensFor}`,
+      worked: `Model answer: ${listensFor}`,
     }))
     .filter(({ id }) => !round.questions.has(id));
 

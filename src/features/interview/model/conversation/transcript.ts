@@ -70,7 +70,7 @@ export function transcriptOf(recording: Recording): readonly Turn[] {
     })),
   );
   const prompt = { ...fromInterviewer(recording.question.asks), key: "prompt", atMs: 0 };
-  return [prompt, ...turns].filter(({ text }) => text !== "");
+  return [prompt, ...turns].filter(({ text, verdict }) => text !== "" || verdict !== undefined);
 }
 
 /** Stored interviews can have form fields, with an event for each edit. */

@@ -6,6 +6,7 @@ import { eventsFor, hintOf, outcomesOf, recoveryOf } from "#tests/support/interv
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
+import { confirmationsOf } from "../evaluation/confirmations.ts";
 import { entitiesOf, placementId } from "../questions/question-entities.ts";
 import { specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
@@ -73,8 +74,10 @@ const feed = (caches: string): string => `Readers, Other services -> LB -> Serve
 Kafka -> Worker -> ${caches}`;
 
 test("losing the only copy of an entity fails, until the cache has a replica", async () => {
-  const { request, eventOf } = await prepare("social-feed", feed("Redis"));
-  const outage = eventOf("cache-down");
+  const { recording, request: unconfirmed, eventOf } = await prepare("social-feed", feed("Redis"));
+  expect(eventOf("cache-down").prediction?.worked).not.toContain("only copy");
+  const request = { ...unconfirmed, confirmations: confirmationsOf(recording, unconfirmed.design) };
+  const outage = eventsFor(request).find(({ curveball }) => curveball.id === "cache-down") ?? expect.unreachable();
   expect([outcomesOf(outage)[0], outage.isFair]).toEqual(["fails", true]);
   expect(outage.prediction?.worked).toBe(
     "“Open the feed” fails, because the only copy of the feed entries was in Redis.",

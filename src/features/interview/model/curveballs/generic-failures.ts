@@ -1,8 +1,4 @@
-import type { Curveball, Effect } from "../questions/question.ts";
-
-const genericPrefix = "any-";
-
-export const isGeneric = ({ id }: Curveball): boolean => id.startsWith(genericPrefix);
+import { type Curveball, type Effect, genericPrefix } from "../questions/question.ts";
 
 /** Builds a failure that works with any question. `says` is generated if it hits one component. */
 export function genericFailure(id: string, effect: Effect, idea: string, says = ""): Curveball {

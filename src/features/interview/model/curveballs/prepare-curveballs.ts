@@ -11,7 +11,7 @@ import { findTargets, hasStandby, hitsOne, nodesOn, pathsOf, targetsOf } from ".
 import { matchNodes } from "../evaluation/match-nodes.ts";
 import { isJourneyConnected } from "../evaluation/node-queries.ts";
 import { type Impact, impacts } from "../questions/curveball-schema.ts";
-import type { Curveball } from "../questions/question.ts";
+import { type Curveball, isGeneric } from "../questions/question.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { describeFailure, describeGivens } from "./describe-failure.ts";
@@ -41,7 +41,11 @@ export function prepareCurveballs(analyzed: AnalyzedDesign, request: AnalysisReq
     if (!curveball.effects?.length) return { curveball, effects, prediction: null };
     if (seen.some((other) => sameJson(other, effects))) return null;
     const prepared = withPrediction(analyzed, request, { curveball, effects });
-    if (prepared) seen.push(effects);
+    if (prepared === null) return null;
+    // "Goes down" and "all of it goes down" are one outage for a component without a standby.
+    const solved = prepared.prediction?.supposed ?? [];
+    if (isGeneric(curveball) && seen.some((other) => sameJson(other, solved))) return null;
+    seen.push(effects, ...(solved.length > 0 ? [solved] : []));
     return prepared;
   }
   const authored = question.curveBalls.map(prepare);

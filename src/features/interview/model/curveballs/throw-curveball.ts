@@ -1,11 +1,11 @@
 import { ascending, excluding } from "#src/core/util/collections.ts";
 import type { Curveball } from "../questions/question.ts";
+import { isGeneric } from "../questions/question.ts";
 import { type Seen, timesThrown } from "../recording/earlier-attempts.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
 import { isSettled, type PromptState, type QuestionState, type TargetedCurveball } from "../round/prompt-state.ts";
-import { isGeneric } from "./generic-failures.ts";
 
 /** A curveball with its effects on a specific design and a question that asks the candidate to predict the outcome. */
 export interface PreparedCurveball extends TargetedCurveball {

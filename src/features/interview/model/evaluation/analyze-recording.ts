@@ -7,7 +7,7 @@ import { createReplay, lastDesign } from "../recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "../round/events.ts";
 import { analyzeRequest } from "./analyze-request.ts";
 import { readingOf } from "./analyzed-design.ts";
-import { conditionsOf, type EvaluatedCondition, evaluateCondition } from "./conditions.ts";
+import { conditionsOf, type EvaluatedCondition, evaluateCondition, isConstraint } from "./conditions.ts";
 import { confirmationsOf, repairsOf } from "./confirmations.ts";
 import { evaluationHeadline } from "./evaluate-design.ts";
 import { findUnconnectedJourney } from "./evaluate-test.ts";
@@ -64,18 +64,17 @@ export function analyzeRecording(
   const analyzeAt = (atMs: number) =>
     analyzeRequest({ design: withoutImages(designAt(atMs)), question, spec, confirmations, repairs });
   const last = analyzeAt(Number.POSITIVE_INFINITY);
-  // Surviving a failure can take components or capacity, so an incident's constraints end at the first one.
   const [failure] = eventsOf(recording.events, "curve-ball");
-  const incident = failure && question.kind === "repair" ? [failure.atMs, 0].map(analyzeAt) : [];
+  const [fixed = null, given = null] = failure && question.kind === "repair" ? [failure.atMs, 0].map(analyzeAt) : [];
   let analysis: RecordingAnalysis = {
     ...readingOf(last),
     progress: 0,
     headline: evaluationHeadline(last),
     isAttempted: isAttempted(recording, lastDesign(recording)),
     conditions: conditionsOf(question, spec, last).map((condition) => {
-      const [fixed, given] = incident.map((analyzed) => evaluateCondition(condition, analyzed));
-      if (fixed?.holds && given?.holds && condition.from !== "junior")
-        return { ...condition, result: fixed, sinceMs: 0 };
+      const beforeFailure = evaluateCondition(condition, fixed);
+      if (beforeFailure.holds && isConstraint(condition, given))
+        return { ...condition, result: beforeFailure, sinceMs: 0 };
       const result = evaluateCondition(condition, last);
       return { ...condition, result, sinceMs: result.holds === true ? (snapshotTimes[0] ?? 0) : null };
     }),

@@ -180,8 +180,9 @@ export function evaluateCondition(
   evaluate: typeof evaluateTest = evaluateFairly,
 ): CheckResult {
   if (analyzed === null) return { holds: null, at: [], found: "The design can't be evaluated yet" };
-  const result = evaluate(test, analyzed);
-  if (result.holds && keyIdea !== undefined) return withholdCredit(keyIdea, result, analyzed) ?? result;
+  const tested = evaluate(test, analyzed);
+  const withheld = tested.holds && keyIdea !== undefined ? withholdCredit(keyIdea, tested, analyzed) : null;
+  const result = withheld ?? tested;
   if (result.holds !== false) return result;
   return {
     ...result,
@@ -213,4 +214,12 @@ function evaluateFairly(test: Test, analyzed: AnalyzedDesign): CheckResult {
   return best.isOfOverload
     ? { holds: null, at: result.at, found: "This can't be evaluated until the overload is fixed" }
     : best;
+}
+
+/**
+ * Returns true if a repair question's condition only limits the size of the fix, so that the given design meets it.
+ * Surviving a failure can take components or capacity, so these constraints end at the first one.
+ */
+export function isConstraint(condition: Condition, given: AnalyzedDesign | null): boolean {
+  return condition.from !== "junior" && evaluateCondition(condition, given).holds === true;
 }

@@ -5,12 +5,12 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
 import { findById, isSubset } from "#src/core/util/collections.ts";
-import { listKeyIdeaAnswers } from "../conversation/key-idea-question.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { designAfter, lastDesign } from "../recording/replay.ts";
 import type { EventOf, InterviewEventData } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
+import { listKeyIdeaAnswers } from "../round/key-idea-question.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { wholeRouteOf } from "../routes/whole-route.ts";
 import { type Placement, placeEntities, possibleHolders } from "./entities/place-entities.ts";
@@ -137,6 +137,7 @@ export function confirmationsOf(
       .map(({ journey }) => journey),
     roles: Object.fromEntries(roles),
     rates: [...round.rates.values()],
+    acceptsStores: requiresConfirmation(recording),
     keyIdeas,
   };
 }

@@ -40,12 +40,7 @@ export function withholdCredit(id: string, { at }: CheckResult, { sketch }: Anal
   const answer = sketch.confirmations?.keyIdeas?.find((each) => each.id === id);
   if (answer?.isRight ?? isShown(idea, sketch)) return null;
   const failure = { holds: false, at, keyIdea: id, cause: `idea ${id}` } as const;
-  if (answer !== undefined)
-    return {
-      ...failure,
-      found: `Your answer to “${idea.asks}” doesn't work`,
-      advice: `Be ready to explain: “${idea.right}.”`,
-    };
+  if (answer !== undefined) return { ...failure, found: `Your answer to “${idea.asks}” doesn't work` };
   const [hint] = idea.hints;
   return {
     ...failure,

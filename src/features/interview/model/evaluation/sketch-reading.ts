@@ -2,11 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import type { EventOf } from "../round/events.ts";
-
-export interface KeyIdeaAnswer {
-  readonly id: string;
-  readonly isRight: boolean;
-}
+import type { KeyIdeaAnswer } from "../round/key-idea-question.ts";
 
 /** The paths, roles, call rates, and key ideas that a person confirmed. */
 export interface Confirmations {
@@ -15,6 +11,8 @@ export interface Confirmations {
   /** Node IDs by role ID. An empty list means that no component fills the role. */
   readonly roles: Readonly<Record<string, readonly string[]>>;
   readonly rates?: readonly EventOf<"rate">[];
+  /** True if the candidate saw the suggested stores of the entities, and confirmed them with the paths. */
+  readonly acceptsStores?: boolean;
   readonly keyIdeas?: readonly KeyIdeaAnswer[];
 }
 

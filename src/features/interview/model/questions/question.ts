@@ -149,3 +149,8 @@ export const isOwnPrompt = ({ board }: Question): boolean =>
 /** Returns true if the interviewer withholds the conditions. A remote candidate's copy has no `copyOf`. */
 export const isCandidateCopy = (question: Question): boolean =>
   question.copyOf !== undefined || (question.expects.length === 0 && !question.reference && !isOwnPrompt(question));
+
+export const genericPrefix = "any-";
+
+/** Returns true for a failure that any question can get, which the question's author didn't write. */
+export const isGeneric = ({ id }: Curveball): boolean => id.startsWith(genericPrefix);

@@ -2,7 +2,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { keyIdeaQuestion } from "../conversation/key-idea-question.ts";
 import type { ConditionHistory, RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { listPaths, needsConfirmation, type PathState } from "../evaluation/confirmations.ts";
 import { findRating, questionItemId } from "../follow-ups/assess-follow-ups.ts";
@@ -11,6 +10,7 @@ import { appliesAtLevel } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import type { Round } from "../round/interview-round.ts";
+import { keyIdeaQuestion } from "../round/key-idea-question.ts";
 import { minuteOf } from "../round/phases.ts";
 import { type DraftItem, noDesignCause, unconfirmedCause } from "./review-item.ts";
 

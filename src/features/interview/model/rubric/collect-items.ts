@@ -1,5 +1,4 @@
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { isKeyIdeaQuestion } from "../conversation/key-idea-question.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
@@ -11,6 +10,7 @@ import type { Recording } from "../recording/recording.ts";
 import { eventsOf } from "../round/events.ts";
 import { isGapQuestion } from "../round/follow-up-question.ts";
 import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
+import { isKeyIdeaQuestion } from "../round/key-idea-question.ts";
 import { minuteOf } from "../round/phases.ts";
 import { assessScope } from "../steps/assess-scope.ts";
 import { assessDeepDive } from "./assess-deep-dives.ts";

@@ -9,8 +9,8 @@ import {
 } from "#src/features/interview/model/conversation/transcript.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
+import { CopyTopicButton } from "../copy-topic-button.tsx";
 import { useInterview } from "../interview-context.ts";
-import { CopyTopicButton } from "../topic/copy-topic-button.tsx";
 import { Bubble } from "./bubbles.tsx";
 import styles from "./conversation.module.css";
 

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { keyIdeaQuestion } from "#src/features/interview/model/conversation/key-idea-question.ts";
 import { openQuestionOf } from "#src/features/interview/model/evaluation/open-question.ts";
+import { keyIdeaQuestion } from "#src/features/interview/model/round/key-idea-question.ts";
 import { Bubble, Choices } from "../conversation/bubbles.tsx";
 import { useEvaluation, useInterview } from "../interview-context.ts";
 

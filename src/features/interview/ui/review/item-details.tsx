@@ -4,9 +4,9 @@ import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-
 import { assessAnswer } from "#src/features/interview/model/follow-ups/assess-follow-ups.ts";
 import { deepDiveStep } from "#src/features/interview/model/round/step-state.ts";
 import type { ReviewItem } from "#src/features/interview/model/rubric/review-item.ts";
+import { CopyTopicButton } from "../copy-topic-button.tsx";
 import { useInterview } from "../interview-context.ts";
 import { AnswerComparison } from "../topic/answer-comparison.tsx";
-import { CopyTopicButton } from "../topic/copy-topic-button.tsx";
 
 /** For a deep dive, shows the candidate's answers beside the model answer. */
 export function ItemDetails({ id, source, isMet, isForfeited, evidence, advice }: ReviewItem): ReactElement {

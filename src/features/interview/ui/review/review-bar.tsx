@@ -12,10 +12,10 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { minuteOf } from "#src/features/interview/model/round/phases.ts";
+import { copyForAiReview } from "../copy-for-ai-review.ts";
 import { describeInterview } from "../describe-interview.ts";
 import { useReview, useReviewState } from "../interview-context.ts";
 import { InterviewHeader } from "../interview-header.tsx";
-import { copyForAiReview } from "./copy-for-ai-review.ts";
 import { ExportDialog } from "./export-dialog.tsx";
 import { type ReviewView, reviewViews } from "./review-page.tsx";
 

@@ -3,8 +3,8 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import type { DeepDive } from "#src/features/interview/model/questions/model-answer.ts";
 import { Replies } from "../conversation/bubbles.tsx";
+import { CopyTopicButton } from "../copy-topic-button.tsx";
 import { AnswerComparison } from "./answer-comparison.tsx";
-import { CopyTopicButton } from "./copy-topic-button.tsx";
 
 interface ComparisonStepProps {
   readonly dive: DeepDive;

@@ -16,7 +16,7 @@ import { nodesOf } from "../node-queries.ts";
 import { isStateless, scaleStateless } from "../sketch/size-components.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { describePolling } from "./client-access.ts";
-import { findOnlyCopy } from "./find-only-copy.ts";
+import { confirmedPlacementsOf, findOnlyCopy } from "./find-only-copy.ts";
 import { emptiedBy, nodesOn, toWhatIfEffects } from "./find-targets.ts";
 import { type Finding, findLostRecords, listFindings, type SolvedFailure } from "./list-findings.ts";
 import { type RepairedDesign, readRepairs } from "./read-repairs.ts";
@@ -80,7 +80,7 @@ export function assessImpact(solved: SolvedFailure, path: JourneyPath, question:
   const polling = describePolling(analyzed, solved, path.journey);
   // Clients that poll don't need the pushed updates.
   const tolerated = polling === null ? curveball : { ...curveball, accepts: "skip" as const };
-  const placements = consequence.fallbacks.length === 0 ? (analyzed.sketch?.placements ?? []) : [];
+  const placements = consequence.fallbacks.length === 0 ? confirmedPlacementsOf(analyzed) : [];
   const onlyCopy = findOnlyCopy(design, placements, effects, path);
   const isDurable = question.paths?.[path.journey]?.isDurable === true;
   const findings = onlyCopy

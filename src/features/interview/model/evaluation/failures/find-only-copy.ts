@@ -1,10 +1,17 @@
 import type { Design, DesignEdge, ScenarioEffect } from "#src/core/design/document.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { isSubset } from "#src/core/util/collections.ts";
+import type { AnalyzedDesign } from "../analyzed-design.ts";
 import type { Placement } from "../entities/place-entities.ts";
 import { isIn } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { emptiedBy } from "./find-targets.ts";
+
+/** A live candidate never sees the suggested stores, so those mustn't decide a prediction. */
+export function confirmedPlacementsOf({ sketch }: AnalyzedDesign): readonly Placement[] {
+  const acceptsAll = sketch?.confirmations?.acceptsStores === true;
+  return (sketch?.placements ?? []).filter(({ isAnswered }) => isAnswered || acceptsAll);
+}
 
 /**
  * Returns an entity that a journey needs, and that lives only in the caches that a failure empties. A guessed route

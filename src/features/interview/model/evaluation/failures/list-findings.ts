@@ -21,8 +21,8 @@ import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
-import { isGeneric } from "../../curveballs/generic-failures.ts";
 import type { Impact } from "../../questions/curveball-schema.ts";
+import { isGeneric } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import type { AnalyzedDesign } from "../analyzed-design.ts";
 import type { Placement } from "../entities/place-entities.ts";
@@ -104,7 +104,8 @@ function survive({ design, path, consequence: { loss } }: Situation, details: re
   if (loss.scope === "instance" && nodesOn(path).includes(loss.target))
     return { ...finding, alsoTrue: isBackground ? ["failover", "stalls"] : ["failover"] };
   const pauses = loss.scope === "part" && isBackground && details.length === 0;
-  return pauses ? { ...finding, alsoTrue: ["stalls"] } : finding;
+  const text = `${finding.text} The background work of ${nodeName(design, loss.target)} waits until it's back.`;
+  return pauses ? { ...finding, text, alsoTrue: ["stalls"] } : finding;
 }
 
 function findLastingImpact(situation: Situation): Finding | null {

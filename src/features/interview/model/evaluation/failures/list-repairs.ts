@@ -1,10 +1,11 @@
+import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { excluding, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { isGeneric } from "../../curveballs/generic-failures.ts";
+import { isGeneric } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
 import { isIn, nodesOf } from "../node-queries.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
@@ -50,7 +51,7 @@ const callersIn = (calls: readonly DesignEdge[]): readonly string[] => unique(ca
 /** Reuses a component that the candidate added for this failure, so that a hint continues a half-drawn repair. */
 function component({ design, curveball, failed }: Outage, kind: string, name: string): NewComponent {
   const added = nodesOf(design, addedSince(design, curveball)).filter((node) => node.kind === kind);
-  const sameName = added.find((node) => node.name === name);
+  const sameName = added.find((node) => compareNames(node, { id: name }) === "same");
   const drawn = sameName ?? (failed.length === 1 ? added.find((node) => !failed.includes(node)) : undefined);
   return { id: drawn?.id ?? nextId(design, name), kind, name };
 }

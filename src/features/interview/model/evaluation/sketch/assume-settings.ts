@@ -1,11 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { isLabeledSynchronous, leadsToStandby } from "#src/analysis/inference/names/role-hints.ts";
 import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
-import { isNamedStandby } from "#src/analysis/sets/peer-key.ts";
 import { unlimitedRate } from "#src/core/component-api/captions.ts";
-import { hasAny, tokenize } from "#src/core/component-api/names/tokens.ts";
 import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, factRule, userSettings } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { filterKeys, mapValues } from "#src/core/util/collections.ts";
 import { mapNodes } from "../../questions/map-design.ts";
@@ -193,8 +191,6 @@ export function assumeBest({ design, scaling, singleIds }: AssumedDesign): Assum
 const withPartitions = (node: DesignNode): DesignNode =>
   withValues(node, { partitions: Math.max(Number(node.settings?.["partitions"] ?? 1), 256) });
 
-const synchronous = tokenize("sync synchronous synchronously");
-
 /**
  * The mode is a setting of the database, but a whiteboard shows it as a label on the connection to a replica. A drawn
  * standby without a label is synchronous, like a typed one.
@@ -204,9 +200,8 @@ function withLabeledReplication(node: DesignNode, design: Design): DesignNode {
     isIn(design, target, "replica") || design.nodes.get(target)?.kind === node.kind;
   const copies = edgesFrom(design, node.id).filter(isCopy);
   const mode = { replication: "synchronous" };
-  if (copies.some(({ name = "" }) => hasAny(tokenize(name), synchronous))) return withValues(node, mode);
-  const isStandby = ({ name, target }: DesignEdge): boolean =>
-    name === undefined && isNamedStandby(tokenize(nodeName(design, target)));
+  if (copies.some(isLabeledSynchronous)) return withValues(node, mode);
+  const isStandby = (edge: DesignEdge): boolean => leadsToStandby(design, edge);
   return copies.length > 0 && copies.every(isStandby) ? withAssumed(node, mode) : node;
 }
 

@@ -1,9 +1,12 @@
 import { findById } from "#src/core/util/collections.ts";
-import { proseQuestion } from "../deep-dives/branches.ts";
-import type { KeyIdeaAnswer } from "../evaluation/sketch-reading.ts";
 import type { Question } from "../questions/question.ts";
-import { type FollowUpQuestion, isCorrectAnswer, probeIdOf } from "../round/follow-up-question.ts";
-import type { PromptState } from "../round/prompt-state.ts";
+import { type FollowUpQuestion, isCorrectAnswer, probeIdOf } from "./follow-up-question.ts";
+import type { PromptState } from "./prompt-state.ts";
+
+export interface KeyIdeaAnswer {
+  readonly id: string;
+  readonly isRight: boolean;
+}
 
 const probeId = "idea";
 
@@ -17,9 +20,15 @@ export function keyIdeaQuestion({ keyIdeas }: Question, id: string | undefined):
   // In alphabetical order, a choice's position says nothing about it.
   const options = [idea.right, ...idea.wrong].sort();
   return {
-    ...proseQuestion(`${probeId} ${idea.id}`, idea.asks),
+    id: `${probeId} ${idea.id}`,
+    text: idea.asks,
     dimension: "structure",
     answer: { type: "choice", options, right: [options.indexOf(idea.right)] },
+    weight: 1,
+    worked: "",
+    about: [],
+    shows: [],
+    supposed: [],
   };
 }
 

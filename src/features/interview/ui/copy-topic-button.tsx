@@ -2,9 +2,9 @@ import { type ReactElement, useState } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { DeepDive } from "#src/features/interview/model/questions/model-answer.ts";
 import { writeTopicReview } from "#src/features/interview/model/report/topic-review.ts";
-import { useLog } from "../interview-context.ts";
-import { copyForAiReview } from "../review/copy-for-ai-review.ts";
-import styles from "./topic.module.css";
+import { copyForAiReview } from "./copy-for-ai-review.ts";
+import styles from "./copy-topic-button.module.css";
+import { useLog } from "./interview-context.ts";
 
 /** The result shows beside the button, because a dialog would cover a toast. */
 export function CopyTopicButton({ dive }: { readonly dive: DeepDive }): ReactElement {
