@@ -2,7 +2,15 @@ import type { Locator } from "@playwright/test";
 import { readCodeBlocks, readText } from "../../docs/pages.ts";
 import { settledBoxOf } from "../../e2e/support/canvas.ts";
 import { componentNode, openHome } from "../../e2e/support/editor.ts";
-import { button, conversation, finishInterview, quickAdd, region, send } from "../../e2e/support/interview.ts";
+import {
+  button,
+  conversation,
+  finishInterview,
+  quickAdd,
+  region,
+  send,
+  tickEveryPoint,
+} from "../../e2e/support/interview.ts";
 import { expect, test } from "../../e2e/support/test.ts";
 import { saveScreenshot } from "../save-screenshot.ts";
 
@@ -42,6 +50,7 @@ test(guide, async ({ page }) => {
     await send(page, "Seven Base62 characters, from a counter.", "Answer in your own words");
     await button(page, "Encoded counter").click();
     await button(page, "Jump the counter far ahead on promotion").click();
+    await tickEveryPoint(page);
   });
 
   await test.step("survive a failure", async () => {
