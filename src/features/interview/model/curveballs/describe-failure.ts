@@ -79,7 +79,7 @@ export function describeGivens(
     isSharded && "Its instances are modeled as shards, and the diagram doesn't show a standby.",
     type === "traffic" && sketch !== null && "Stateless components scale by themselves.",
     latency &&
-      `Its p99 is normally ${formatDurationMs(latency.normalMs)}, and the journey's SLO is ${formatDurationMs(latency.sloMs)}.`,
+      `It normally responds within ${formatDurationMs(latency.normalMs)}, and the journey's SLO is ${formatDurationMs(latency.sloMs)}.`,
     misses &&
       `${effects.length > 1 ? "They were" : "It was"} serving ${formatRateOf(misses.hitsPerSecond, "hits")}, and ${joinWithAnd(nodeNames(design, misses.nodes))} can handle ${formatRateOf(misses.sparePerSecond)} more.`,
     (type === "traffic" || type === "slow") && describeUtilization(analyzed, impact),

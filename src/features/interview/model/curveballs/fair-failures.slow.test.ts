@@ -6,12 +6,13 @@ import { eventsFor, hintOf, outcomesOf, recoveryOf } from "#tests/support/interv
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch } from "#tests/support/interview/sketches.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
-import { confirmationsOf } from "../evaluation/confirmations.ts";
+import { confirmationsOf, listPlacements } from "../evaluation/confirmations.ts";
 import { entitiesOf, placementId } from "../questions/question-entities.ts";
 import { specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { formatRecovery } from "../round/prompt-state.ts";
+import { prepareFailure } from "./prepare-curveballs.ts";
 import { throwCurveballEvents } from "./throw-curveball.ts";
 
 async function prepare(questionId: string, text: string) {
@@ -116,4 +117,17 @@ test("lost writes aren't called acceptable if the question doesn't say so", asyn
   expect(eventOf("any-store").prediction?.worked).toMatch(
     /loses the last .* of unreplicated writes \(\d+ in total\)\.$/,
   );
+});
+
+test("a suggested cache isn't the only copy if its caller also reads the database", async () => {
+  const { recording, request } = await prepare(
+    "ticket-booking",
+    `Fans -> API gateway -> Seat map service, Hold service, Checkout service
+Seat map service -> Seat map cache, Booking DB; Hold service -> Booking DB; Checkout service -> Booking DB, Stripe`,
+  );
+  const confirmed = { ...request, confirmations: confirmationsOf(recording, request.design) };
+  const placements = listPlacements(recording, request.design, roundOf(recording.events));
+  expect(placements.map(({ holders }) => holders)).toContainEqual(["seat-map-cache"]);
+  const outage = prepareFailure({ ...confirmed, nodeId: "seat-map-cache", type: "down" });
+  expect(outage?.prediction?.worked).toMatch(/^(?!.*only copy).*View the seat map/);
 });

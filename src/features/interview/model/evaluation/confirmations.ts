@@ -13,7 +13,7 @@ import { type Round, roundOf } from "../round/interview-round.ts";
 import { listKeyIdeaAnswers } from "../round/key-idea-question.ts";
 import type { TargetedCurveball } from "../round/prompt-state.ts";
 import { wholeRouteOf } from "../routes/whole-route.ts";
-import { type Placement, placeEntities, possibleHolders } from "./entities/place-entities.ts";
+import { type Placement, placeEntities, possibleHolders, primaryOf } from "./entities/place-entities.ts";
 import { isHandler } from "./node-queries.ts";
 import { candidatesForRole, withThirdParties } from "./roles/match-roles.ts";
 import { tracePaths } from "./sketch/trace-paths.ts";
@@ -105,7 +105,8 @@ function currentRoleNodes(
 ): readonly string[] | null {
   // After a failure, a similar new component is its replica or fallback.
   const isSettled = nodes.length > 0 && round.curveballs.size > 0;
-  const isCurrent = nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(candidates, among));
+  const rivals = candidates.filter((id) => primaryOf(design, id) === undefined);
+  const isCurrent = nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(rivals, among));
   return isCurrent ? nodes : null;
 }
 

@@ -91,5 +91,6 @@ export function formatPatterns(subject: Subject, patterns: readonly string[]): s
     if (isRolePattern(pattern)) return declared?.name ?? (isSharedRole(id) ? sharedRoles[id].name : id);
     return patternLabels.get(pattern) ?? inSentence(catalog.get(pattern)?.title ?? id);
   };
-  return unique(patterns.map(labelOf)).join(" or ");
+  const labels = unique(patterns.map(labelOf));
+  return labels.length <= 2 ? labels.join(" or ") : `${labels.slice(0, -1).join(", ")}, or ${labels.at(-1)}`;
 }

@@ -5,7 +5,7 @@ import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch, scoreDesign } from "#tests/support/interview/sketches.ts";
 import type { Question } from "../../questions/question.ts";
 import { loadSpec } from "../../questions/question-designs.ts";
-import { withDataFlows } from "../../questions/question-entities.ts";
+import { placementId, withDataFlows } from "../../questions/question-entities.ts";
 import { readQuestion } from "../../questions/read-question.ts";
 import type { Recording } from "../../recording/recording.ts";
 import { lastDesign } from "../../recording/replay.ts";
@@ -162,3 +162,19 @@ test("keeps each entity in its store if another store gets a replica", async () 
   const { details } = await judge("nearby-places", `${places}; Geo index -> Geo index replica (search-index)`);
   expect(details).toContain("The reviews live in: Business DB (suggested)");
 });
+
+const ranking = `Viewers -> LB -> View ingest (service), Top-K API (service); View ingest -> Queue -> Worker
+  Worker -> Cache, Counts DB; Top-K API -> Cache, Counts DB`;
+
+test.each([false, true])(
+  "a read replica that takes over the reads moves no entity, if chosen: %s",
+  async (isChosen) => {
+    const drawn = confirmAllPaths(appendDrawing(await startCurrentRecording("top-k"), ranking));
+    const placementOf = (recording: Recording) =>
+      listPlacements(recording, lastDesign(recording), roundOf(recording.events)).at(-1) ?? expect.unreachable();
+    const among = [...lastDesign(drawn).nodes.keys()];
+    const choice = { type: "role", role: placementId(placementOf(drawn).entity), nodes: ["counts-db"], among } as const;
+    const replicated = appendDrawing(isChosen ? appendSteps(drawn, choice) : drawn, "Counts DB -> Read replica");
+    expect(placementOf(replicated)).toMatchObject({ holders: ["counts-db"], isAnswered: isChosen });
+  },
+);

@@ -93,7 +93,8 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
   ];
   const written = new Set(findWritten());
   const onWritePath = awaitedBy(pathsOf(writers));
-  const read = new Set(pathsOf(entity.readBy ?? []).flatMap((path) => [...usedBy(design, path)]));
+  const used = pathsOf(entity.readBy ?? []).flatMap((path) => [...usedBy(design, path)]);
+  const read = new Set([...used, ...used.flatMap((id) => primaryOf(design, id) ?? [])]);
   const words = keywordsOf(diagram, entity);
   const answer = answerFor(diagram, entity);
   const contentsOf = memoize((node: DesignNode): Contents => {
@@ -129,7 +130,7 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
       };
     });
   const rules = origin ? rulesForCopy(origin) : rulesForSource(design, options, words, writers.length > 0);
-  const primaries = options.filter(({ node }) => !isReplica(design, node));
+  const primaries = options.filter(({ node }) => primaryOf(design, node.id) === undefined);
   const holders = answer ?? suggestHolders(design, primaries, rules, usualTypes);
   const given = writers.length === 0 && origin === undefined ? holders.filter((id) => isIn(design, id, "store")) : [];
   const keepers = holders.filter((id) => options.some(({ node, isWritten }) => node.id === id && isWritten));
@@ -161,11 +162,13 @@ function isOnlyMaintained(design: Design, id: string, awaited: ReadonlySet<strin
   return jobs.length > 0 && edgesFrom(design, id).length === 0 && nodesOf(design, targets).every(isDatabase);
 }
 
-/** A replica has only what its primary has, so drawing one must not move an entity. */
-function isReplica(design: Design, { id, kind }: DesignNode): boolean {
-  return edgesTo(design, id).some(
-    ({ source, settings }) => settings?.["mode"] === "replication" && design.nodes.get(source)?.kind === kind,
-  );
+/** Returns the store that a replica copies, if any. A replica has nothing else, so drawing one must not move an entity. */
+export function primaryOf(design: Design, id: string): string | undefined {
+  const edges = edgesTo(design, id);
+  if (isIn(design, id, "replica")) return edges.find(({ source }) => isIn(design, source, "store"))?.source;
+  const kind = design.nodes.get(id)?.kind;
+  const replication = edges.filter(({ settings }) => settings?.["mode"] === "replication");
+  return replication.find(({ source }) => design.nodes.get(source)?.kind === kind)?.source;
 }
 
 /** A service that calls nothing keeps its data in memory. */

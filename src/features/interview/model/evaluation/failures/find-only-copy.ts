@@ -27,10 +27,19 @@ export function findOnlyCopy(
   const needed = lost.filter((id) => !hasDrawnAlternative(design, id));
   // An empty cache still accepts writes.
   const stopsWrites = effects.some(({ type }) => type === "down");
-  return placements.find(({ entity, holders }) => {
+  return placements.find((placement) => {
+    const { entity, holders } = placement;
     const isUsed = entity.readBy?.includes(journey) || (stopsWrites && entity.writtenBy?.includes(journey));
-    return isUsed && holders.length > 0 && isSubset(holders, needed);
+    return isUsed && holders.length > 0 && isSubset(holders, needed) && !isAlsoStored(design, placement);
   });
+}
+
+/** A suggestion names the cache that serves reads. It's a copy if each of its callers also uses a store of the records. */
+function isAlsoStored(design: Design, { holders, isAnswered, reached, canHold }: Placement): boolean {
+  const hasRecords = ({ target }: DesignEdge): boolean =>
+    isIn(design, target, "store", "replica") && reached.has(target) && canHold(target);
+  const callers = holders.flatMap((id) => edgesTo(design, id));
+  return !isAnswered && callers.every(({ source }) => callsFrom(design, source).some(hasRecords));
 }
 
 /** Returns true if the diagram itself shows another copy, or what a request does without the cache. */
