@@ -48,11 +48,11 @@ test.each([
 });
 
 const drawn = confirmAllPaths(appendDrawing(await startCurrentRecording("nearby-places"), `Users -> ${memorized}`));
-const asked = keyIdeaQuestion(drawn.question, "geo-index");
-if (asked?.answer.type !== "choice") throw new Error("The question has no key idea to ask about.");
-const [right = 0] = asked.answer.right;
+const prompt = keyIdeaQuestion(drawn.question, "geo-index");
+if (prompt?.answer.type !== "choice") throw new Error("The question has no key idea to ask about.");
+const [right = 0] = prompt.answer.right;
 const answer = (index: number) =>
-  appendSteps(drawn, { type: "asked", asked }, { type: "answered", asked: asked.id, value: [index] });
+  appendSteps(drawn, { type: "asked", asked: prompt }, { type: "answered", asked: prompt.id, value: [index] });
 const summarize = (recording: Recording) => summarizeInterview(recording, analyzeRecording(recording));
 const isCredited = (recording: Recording) =>
   summarize(recording).items.find(({ id }) => id === "condition geo-indexed")?.isMet;
@@ -64,7 +64,7 @@ test("only a right answer earns the credit, and a later label doesn't undo a wro
 });
 
 test("an interviewer can credit an idea that was explained aloud", () => {
-  const rating = { type: "checked", item: `question ${asked.id}`, isMet: true, atMs: 1e6, by: "ada", seq: 1 } as const;
+  const rating = { type: "checked", item: `question ${prompt.id}`, isMet: true, atMs: 1e6, by: "ada", seq: 1 } as const;
   expect(isCredited({ ...drawn, events: [...drawn.events, rating] })).toBe(true);
 });
 

@@ -86,11 +86,15 @@ export function appendDeepDive(recording: Recording, ...choosers: readonly Choos
 /** Ticks these points of the latest topic's model answer, and continues. */
 export function appendComparison(recording: Recording, ...ticked: readonly number[]): Recording {
   const round = roundOf(recording.events);
-  const asked = required(nextBranch(recording, round), "comparison");
-  const dive = required(findById(deepDivesOf(recording.question), deepDiveIdOf(asked)), "topic");
+  const question = required(nextBranch(recording, round), "comparison");
+  const dive = required(findById(deepDivesOf(recording.question), deepDiveIdOf(question)), "topic");
   const points = selfAssess(recording, round, dive).points.filter((_, index) => ticked.includes(index));
   const ticks = points.map((point) => tickEvent(point, true));
-  return appendSteps(recording, { type: "asked", asked }, ...ticks, { type: "answered", asked: asked.id, value: "" });
+  return appendSteps(recording, { type: "asked", asked: question }, ...ticks, {
+    type: "answered",
+    asked: question.id,
+    value: "",
+  });
 }
 
 /** Adds a failure event whose prediction has three options. */

@@ -80,8 +80,8 @@ test("a topic with missed points comes first, until a later attempt makes them",
 test("a question about a key idea doesn't replace the opening gap or a prose question", () => {
   const { answer: _, ...question } = planned.question;
   const opened = appendSteps({ ...planned, question }, { type: "phase", phase: "deepen" });
-  const asked = appendSteps(opened, { type: "asked", asked: proseQuestion("idea cache", "What's cached?") });
-  expect(promptsOf(asked)).toEqual(["gap", "question", "failure", "question", "failure", "question"]);
+  const recording = appendSteps(opened, { type: "asked", asked: proseQuestion("idea cache", "What's cached?") });
+  expect(promptsOf(recording)).toEqual(["gap", "question", "failure", "question", "failure", "question"]);
 });
 
 test("a saved attempt keeps its plan", () => {

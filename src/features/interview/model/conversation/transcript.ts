@@ -112,10 +112,10 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
   }
 }
 
-function questionLines(asked: FollowUpQuestion): readonly Line[] {
-  if (isApproach(asked)) return [];
-  const opensTopic = isTopicPrompt(asked) ? deepDiveIdOf(asked) : undefined;
-  return [{ ...fromInterviewer(asked.text), about: asked.about, opensTopic }];
+function questionLines(question: FollowUpQuestion): readonly Line[] {
+  if (isApproach(question)) return [];
+  const opensTopic = isTopicPrompt(question) ? deepDiveIdOf(question) : undefined;
+  return [{ ...fromInterviewer(question.text), about: question.about, opensTopic }];
 }
 
 function clarificationLines(

@@ -69,8 +69,8 @@ export function prepareFailure(request: FailureRequest): PreparedCurveball | nul
   const type = request.type === "down" && hasStandby(analyzed, target) ? "errors" : request.type;
   const effect = { type, target } as const;
   const selector = { type, parts: [node.kind], take: "fullest" } as const;
-  const says = describeFailure(analyzed, [effect]) ?? "";
-  const curveball = genericFailure(`${type}-${checksum(target)}`, selector, genericIdeas[request.type], says);
+  const description = describeFailure(analyzed, [effect]) ?? "";
+  const curveball = genericFailure(`${type}-${checksum(target)}`, selector, genericIdeas[request.type], description);
   return withPrediction(analyzed, request, { curveball, effects: [effect] });
 }
 
@@ -99,7 +99,7 @@ function withPrediction(
 
   const { holds, found } = worst;
   const { journey } = worst.path;
-  const says = (hitsOne(curveball) && describeFailure(analyzed, effects)) || curveball.says;
+  const description = (hitsOne(curveball) && describeFailure(analyzed, effects)) || curveball.says;
   const asks = `What happens to ${journeyPhrase(design, journey)}, as you drew it?`;
   const accepted = [...worst.outcomes];
   // If the author expects a cache to hold everything, as with a registry, it's fair to ignore its misses.
@@ -110,7 +110,7 @@ function withPrediction(
   const prediction: FollowUpQuestion = {
     id: predictionId(curveball.id),
     dimension: effect.type === "traffic" ? "scale" : "failure",
-    text: joinNonEmpty([says, describeGivens(analyzed, effects, worst), asks], " "),
+    text: joinNonEmpty([description, describeGivens(analyzed, effects, worst), asks], " "),
     about: [...targets, journey],
     weight: 1,
     answer: {
@@ -124,7 +124,7 @@ function withPrediction(
   };
   // An author's own pass criteria stay in charge.
   const check = curveball.expects.length === 0 && { journey };
-  const targeted = { ...curveball, ...check, says, among: [...design.nodes.keys()] };
+  const targeted = { ...curveball, ...check, says: description, among: [...design.nodes.keys()] };
   if (!check) return { curveball: targeted, effects, prediction, isHandled: false };
   const isHandled = holds && findUnreturnedResult(analyzed, effects) === null;
   const canRepair = (): boolean => findRepair(request, analyzed, { curveball: targeted, effects, spec }) !== null;

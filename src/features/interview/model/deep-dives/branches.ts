@@ -9,7 +9,7 @@ import type { Round } from "../round/interview-round.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
 import { deepDivesOf, hasBranches, hasModelAnswer } from "./deep-dive-state.ts";
 
-/** A topic's four steps, as far as they've been asked. */
+/** A topic's four steps. A step is undefined until it starts. */
 type DeepDiveProgress = Readonly<Record<"prompt" | "approach" | "followUp" | "comparison", QuestionState | undefined>>;
 
 const shared = { dimension: "reasons", weight: 1, worked: "", about: [], shows: [], supposed: [] } as const;

@@ -61,8 +61,8 @@ test("a saved recording keeps the latest tick of each point", () => {
 
 test("a topic's AI review has its model answer, the ticks, and the candidate's own question, and no other topic", () => {
   const text = "Why would ```virtual nodes``` not help here?";
-  const asked = appendSteps(appendComparison(answered, 1), { type: "assumption", text });
-  const review = writeTopicReview(appendDeepDive(asked), dive);
+  const recording = appendSteps(appendComparison(answered, 1), { type: "assumption", text });
+  const review = writeTopicReview(appendDeepDive(recording), dive);
   for (const expected of [
     ...dive.answer,
     `[ ] ${dive.checklist[0]}`,

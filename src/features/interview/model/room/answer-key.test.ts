@@ -10,29 +10,29 @@ import { roundOf } from "../round/interview-round.ts";
 import { isAnswerKey, splitAnswerKey } from "./answer-key.ts";
 
 const before = appendDeepDive(await startWithModelAnswer(), right);
-const asked = required(nextBranch(before, roundOf(before.events)), "follow-up");
-const value = asked.answer.type === "choice" ? asked.answer.right : null;
-const full = appendSteps(before, ...splitAnswerKey({ type: "asked", asked }), {
+const question = required(nextBranch(before, roundOf(before.events)), "follow-up");
+const value = question.answer.type === "choice" ? question.answer.right : null;
+const full = appendSteps(before, ...splitAnswerKey({ type: "asked", asked: question }), {
   type: "answered",
-  asked: asked.id,
+  asked: question.id,
   value,
 });
 const withheld = { ...full, events: full.events.filter((event) => !isAnswerKey(event)) };
 
 function resultOf(recording: Recording): boolean | null {
-  return assessAnswer(recording, required(roundOf(recording.events).questions.get(asked.id), "question")).isMet;
+  return assessAnswer(recording, required(roundOf(recording.events).questions.get(question.id), "question")).isMet;
 }
 
 test("an answer is graded only once its key arrives", () => {
   expect([withheld, full].map(resultOf)).toEqual([null, true]);
-  for (const text of [asked.idea, ...(asked.feedback ?? [])]) {
+  for (const text of [question.idea, ...(question.feedback ?? [])]) {
     expect(JSON.stringify(full.events)).toContain(text);
     expect(JSON.stringify(withheld.events)).not.toContain(text);
   }
 });
 
 test("the conversation shows a split question once", () => {
-  expect(transcriptOf(full).filter(({ text }) => text === asked.text)).toHaveLength(1);
+  expect(transcriptOf(full).filter(({ text }) => text === question.text)).toHaveLength(1);
 });
 
 test("a question without an answer key stays one event", () => {

@@ -11,10 +11,10 @@ function withoutAnswerKey({ id, dimension, text, about, weight, answer }: Follow
 /** Splits a live question into one event for the candidate, and one that the host holds back until the end. */
 export function splitAnswerKey(event: InterviewEventData): readonly InterviewEventData[] {
   if (event.type !== "asked") return [event];
-  const asked = withoutAnswerKey(event.asked);
-  if (sameJson(asked, event.asked)) return [event];
+  const question = withoutAnswerKey(event.asked);
+  if (sameJson(question, event.asked)) return [event];
   return [
-    { type: "asked", asked },
+    { type: "asked", asked: question },
     { ...event, isAnswerKey: true },
   ];
 }

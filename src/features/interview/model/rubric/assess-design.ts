@@ -65,11 +65,11 @@ function assessCondition({ level, question }: Recording, condition: ConditionHis
 
 /** An interviewer can hear a key idea that the diagram doesn't show, and rate it. */
 function rateKeyIdea(recording: Recording, { result }: ConditionHistory): Partial<DraftItem> {
-  const asked = keyIdeaQuestion(recording.question, result.keyIdea);
-  if (asked === undefined) return {};
-  const rating = findRating(recording, questionItemId(asked));
-  const evidence = `An interviewer rated your answer to “${asked.text}” as ${rating?.isMet ? "good" : "weak"}.`;
-  return { asked, ...(rating && { ...rating, evidence }) };
+  const question = keyIdeaQuestion(recording.question, result.keyIdea);
+  if (question === undefined) return {};
+  const rating = findRating(recording, questionItemId(question));
+  const evidence = `An interviewer rated your answer to “${question.text}” as ${rating?.isMet ? "good" : "weak"}.`;
+  return { asked: question, ...(rating && { ...rating, evidence }) };
 }
 
 function describeNoAttempt({ question }: Recording): Partial<DraftItem> {

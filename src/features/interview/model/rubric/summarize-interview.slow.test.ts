@@ -347,10 +347,11 @@ test("without a miss, the next steps are the topics that weren't reached", () =>
 });
 
 test("ticks change no score or level", () => {
-  const [none, all] = [[], [0, 1, 2]].map((ticked) => textbook.summarize(appendComparison(perfect, ...ticked)));
+  const none = textbook.summarize(appendComparison(perfect));
+  const all = textbook.summarize(appendComparison(perfect, 0, 1, 2));
   const { areas, label } = textbook.summarize(perfect);
-  expect(none?.missedPoints).toEqual([{ id: dives[2]?.id, title: dives[2]?.title, points: dives[2]?.checklist }]);
-  expect(all?.missedPoints).toEqual([]);
+  expect(none.missedPoints).toEqual([{ id: dives[2]?.id, title: dives[2]?.title, points: dives[2]?.checklist }]);
+  expect(all.missedPoints).toEqual([]);
   for (const summary of [none, all])
     expect([formatScores(summary?.areas ?? []), summary?.label]).toEqual([formatScores(areas), label]);
 });

@@ -37,7 +37,7 @@ function matchLabel(label: string, wanted: readonly Wanted[]): Wanted | undefine
 }
 
 /** Matches the start of "4 to 5 TB", "4–5 TB", and "between 4 TB and 5 TB". */
-const rangeWords = /\bbetween (\d[^=]*?) and (?=\d)|(\d(?: ?[a-z/]+)?)(?: to | ?[–—] ?)(?=\d)/gi;
+const rangeStart = /\bbetween (\d[^=]*?) and (?=\d)|(\d(?: ?[a-z/]+)?)(?: to | ?[–—] ?)(?=\d)/gi;
 
 /** Reads the last result of a line such as "1M drivers / 4 s = about 250k updates/s, so shard it". */
 export function readValue(text: string, unit: EstimateUnit): number | null {
@@ -46,7 +46,7 @@ export function readValue(text: string, unit: EstimateUnit): number | null {
   const steps = (clauses.find((clause) => /peak/i.test(clause)) ?? text.replace(/[,;] (?!.*=).*/s, ""))
     .replace(/(?:->|→|=>) ?\d+ [\w ]*(?:node|shard|server|instance).*/is, "")
     .replace(/(?:[,;.] |\s)(?:so|which|because)\b[^=]*|(?<=[^\s*/+x×(=-] )\([^()]*\)$/gis, "")
-    .replace(rangeWords, "$1$2-")
+    .replace(rangeStart, "$1$2-")
     .replace(/\b(?:an?|every) (?=\d|sec|min|hour|day|month|year)/gi, "per ")
     .replace(/(?:\/ ?|\bper )?\b(?!per\b|x\b)([a-z]+)\b/gi, (whole, word) => (isUnit(word) ? whole : ""))
     .split(/=>?|≈|->|→/);

@@ -38,7 +38,7 @@ export function SuggestedQuestions(): ReactElement {
   const history = [...round.questions.values()].map(({ asked }) => asked);
   const gaps = evaluation ? openGaps(evaluation, recording, round).slice(0, maxGaps) : [];
   const others = [...history, ...gaps, ...openFollowUps(recording, round)].filter(
-    (asked) => !findById(topics, asked.id) && !isApproach(asked) && !isComparison(asked),
+    (question) => !findById(topics, question.id) && !isApproach(question) && !isComparison(question),
   );
   return (
     <>

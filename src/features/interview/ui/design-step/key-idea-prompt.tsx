@@ -8,19 +8,19 @@ import { useEvaluation, useInterview } from "../interview-context.ts";
 export function KeyIdeaPrompt(): ReactElement | null {
   const { log, recording, round } = useInterview();
   const { evaluation } = useEvaluation();
-  const asked = keyIdeaQuestion(recording.question, openQuestionOf(evaluation)?.keyIdea);
+  const question = keyIdeaQuestion(recording.question, openQuestionOf(evaluation)?.keyIdea);
   // The evaluation lags behind the answer.
-  if (asked?.answer.type !== "choice" || round.questions.get(asked.id)?.answered) return null;
+  if (question?.answer.type !== "choice" || round.questions.get(question.id)?.answered) return null;
 
   const answer = (index: number): void => {
-    log.add({ type: "asked", asked });
-    log.add({ type: "answered", asked: asked.id, value: [index] });
+    log.add({ type: "asked", asked: question });
+    log.add({ type: "answered", asked: question.id, value: [index] });
   };
 
   return (
     <>
-      <Bubble>{asked.text}</Bubble>
-      <Choices key={asked.id} label={asked.text} options={asked.answer.options} onChoose={answer} />
+      <Bubble>{question.text}</Bubble>
+      <Choices key={question.id} label={question.text} options={question.answer.options} onChoose={answer} />
     </>
   );
 }

@@ -150,16 +150,16 @@ Document service -> Operations (cassandra); Sharing service -> Postgres`;
   expect((await judge("collaborative-editor", text)).result("cursors-in-memory")?.holds).toBe(true);
 });
 
-const places = `Users -> LB -> Search service, Business service; Business service -> Business DB
+const nearbySearch = `Users -> LB -> Search service, Business service; Business service -> Business DB
   Search service -> Geo index (search-index); Business DB -> CDC indexer (worker) -> Geo index`;
 
 test("lets an index that a change stream fills serve several derived entities", async () => {
-  const { result, details } = await judge("nearby-places", places);
+  const { result, details } = await judge("nearby-places", nearbySearch);
   expect(result("answered-search")?.holds, details).toBe(true);
 });
 
 test("keeps each entity in its store if another store gets a replica", async () => {
-  const { details } = await judge("nearby-places", `${places}; Geo index -> Geo index replica (search-index)`);
+  const { details } = await judge("nearby-places", `${nearbySearch}; Geo index -> Geo index replica (search-index)`);
   expect(details).toContain("The reviews live in: Business DB (suggested)");
 });
 
