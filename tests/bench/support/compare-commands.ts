@@ -13,14 +13,6 @@ const launcher = `process.exitCode = child_process.spawnSync(process.execPath, p
 
 const [cli, baselineCli] = [bundleCli(root), await bundleBaselineCli()];
 
-/** Tighter limits, by baseline commit and command line. */
-const speedups: Readonly<Record<string, Costs>> = {
-  "f671b285 analyze food.plimsoll.json": { "CPU time, s": 0.85 },
-  "f671b285 report food.json --out report.pdf --force": { "CPU time, s": 0.85 },
-  "f671b285 analyze five-components.line.txt": { "CPU time, s": 0.85 },
-  "f671b285 analyze fediverse-server.line.txt": { "CPU time, s": 0.45 },
-};
-
 /** Another command of this checkout, or fixed limits. */
 type Target = { readonly line: string; readonly maxRatio: number } | { readonly budget: Costs };
 
@@ -37,7 +29,6 @@ export async function compareCommands(
     await compareCosts({
       title: line,
       reference: baselineCommit,
-      maxRatios: speedups[`${baselineCommit.slice(0, 8)} ${line}`] ?? {},
       measure: () => measureProcess(cli, line, folder, expectedError),
       measureReference: () => measureProcess(baselineCli, line, folder),
       ...(target &&

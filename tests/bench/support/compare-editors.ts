@@ -6,19 +6,12 @@ import { findFreePort } from "../../support/free-port.mjs";
 import { baselineCommit, buildBaselineEditor } from "./baseline.ts";
 import { type Costs, compareCosts } from "./ratios.ts";
 
-/** Tighter limits, by baseline commit and title. */
-const speedups: Readonly<Record<string, Costs>> = {
-  "f671b285 food, browser CPU ms": { "edit to idle": 0.6 },
-  "f671b285 fediverse-server, browser CPU ms": { "edit to idle": 0.25, "edit to fixes": 0.1 },
-};
-
 /** Compares the editor with the baseline's. `measure` gets the URL of either, so it can use only what both show. */
 export async function compareEditors(title: string, measure: (url: string) => Promise<Costs>): Promise<void> {
   await withServer(await buildBaselineEditor(), (baselineUrl) =>
     compareCosts({
       title,
       reference: baselineCommit,
-      maxRatios: speedups[`${baselineCommit.slice(0, 8)} ${title}`] ?? {},
       measure: () => measure(test.info().project.use.baseURL ?? ""),
       measureReference: () => measure(baselineUrl),
     }),

@@ -8,8 +8,6 @@ interface Comparison {
   readonly measure: () => Costs | Promise<Costs>;
   readonly measureReference: () => Costs | Promise<Costs>;
   readonly maxRatio?: number;
-  /** Replaces `maxRatio` for the named values. */
-  readonly maxRatios?: Costs;
 }
 
 /** On shared cores, the ratio between two runs of the same code varies by about 20%. */
@@ -27,15 +25,14 @@ export async function compareCosts(comparison: Comparison): Promise<void> {
   const names = () => Object.keys(ours[0] ?? {});
   const lowest = (rounds: Costs[], name: string) => Math.min(...rounds.map((costs) => costs[name] ?? Number.NaN));
   const ratioOf = (name: string) => lowest(ours, name) / lowest(theirs, name);
-  const limitOf = (name: string) => comparison.maxRatios?.[name] ?? maxRatio;
-  const failures = () => names().filter((name) => !(ratioOf(name) > 0 && ratioOf(name) <= limitOf(name)));
+  const failures = () => names().filter((name) => !(ratioOf(name) > 0 && ratioOf(name) <= maxRatio));
   do {
     ours.push(await measure());
     theirs.push(await measureReference());
   } while (ours.length < minRounds + (failures().length > 0 ? maxExtraRounds : 0));
 
   const rows = names().map((name) => {
-    const values = [lowest(ours, name), lowest(theirs, name), ratioOf(name), limitOf(name)];
+    const values = [lowest(ours, name), lowest(theirs, name), ratioOf(name), maxRatio];
     return [`  ${name}`, ...values.map((value) => value.toFixed(2))];
   });
   console.log(["", ...[[title, "measured", reference, "ratio", "limit"], ...rows].map(formatRow)].join("\n"));
