@@ -79,6 +79,18 @@ test("a spike marks a quota with its demand, and names the backlog that never dr
   expect(result).toContain("the backlog for worker never drains");
 });
 
+test("a backlog that starts only after the event has no size of 0", () => {
+  const { nodes, edges, ...rest } = pipeline(serves(200));
+  const chained: DesignText = {
+    ...rest,
+    nodes: [...nodes, ["outbox", "queue"], ["mailer", "worker", serves(50)]],
+    edges: [...edges, ["worker", "outbox"], ["outbox", "mailer"]],
+  };
+  const { lists } = answerOf(chained, { type: "slow", target: "worker", amount: 100, forMs: 60_000 });
+  const backlogs = lists.find(({ title }) => title === "Backlogs")?.items;
+  expect(backlogs).toContainEqual({ text: "mailer: builds up in outbox afterward, never drains" });
+});
+
 test.each([
   [120_000, /^About 10,000 requests wait over 10\ss because.* In a longer outage, 20% of requests fail/],
   [360_000, /^Once queues are full, 20% of requests fail/],

@@ -150,7 +150,9 @@ function listsOf(
         const requests = countsQueries(itemById(report.nodes, node) ?? {}) ? "queries" : "requests";
         const location = broker === undefined || broker === node ? "" : ` in ${nodeName(design, broker)}`;
         const items = broker === undefined ? requests : "messages";
-        return `${nodeName(design, node)}: up to ${count(peak)} ${items}${location}, ${end}`;
+        // The size of a backlog that never drains counts only until the effects end, and it can start after that.
+        const size = peak === 0 ? `builds up${location} afterward` : `up to ${count(peak)} ${items}${location}`;
+        return `${nodeName(design, node)}: ${size}, ${end}`;
       }),
     ),
     ...list(
