@@ -4,8 +4,10 @@ export function journeySloVerdict({
   targets,
   meetsAvailabilityTarget,
   meetsTargets,
-}: JourneyReport): "met" | "missed" | "not evaluated" | "none" {
+  offeredPerSecond,
+}: JourneyReport): "met" | "missed" | "not evaluated" | "no traffic" | "none" {
   if (targets.length === 0 && meetsAvailabilityTarget === null) return "none";
+  if (offeredPerSecond === 0 && meetsAvailabilityTarget === null) return "no traffic";
   if (meetsAvailabilityTarget !== false && targets.some(({ isNotEvaluated }) => isNotEvaluated)) return "not evaluated";
   return meetsTargets ? "met" : "missed";
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { diffFindings, type EvaluatedState } from "#src/analysis/comparison/finding-diff.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
+import { journeySloVerdict } from "#src/analysis/metrics/journey-slo-verdict.ts";
 import { splitByService } from "#src/analysis/paths/split-by-service.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
@@ -47,6 +48,7 @@ describe("a journey without traffic", () => {
     operation: "write",
     ratePerSecond: 0,
     availabilityTarget: 0.99999,
+    latencyTargets: [{ percentile: 99, ms: 1 }],
   };
   const patients = [...busy.journeys.values()].filter(({ source }) => source === "patients");
   const without = { ...busy, journeys: indexById(patients) };
@@ -62,6 +64,10 @@ describe("a journey without traffic", () => {
     expect(outages).toEqual(reportOf(without).outages);
     expect(verdict.slos).toEqual([]);
     expect(whatIf(analysisOf(design), catalog, { load: 1 }).singlePoints).toEqual(["chart-db"]);
+  });
+
+  test("doesn't meet its latency SLO either", () => {
+    expect(reportOf(design).journeys.map(journeySloVerdict)).toEqual(["none", "no traffic"]);
   });
 
   test("keeps its own single points of failure", () => {

@@ -123,6 +123,7 @@ export function journeySlos(
   report: Pick<SolverJourney, "id" | "targets" | "offeredPerSecond" | "outcome" | "availability" | "answeredRatio">,
 ): readonly SloResult[] {
   const { id: journey, targets, outcome, availability, answeredRatio: actual } = report;
+  if (isIdleJourney(design, journey)) return [];
   const errors = outcome !== null && !isBacklogged(outcome) && { errorRate: sharesOf(outcome).failed };
   const slos = targets.map(
     ({ percentile, ms, actualMs, met, isNotEvaluated }): SloResult => ({
@@ -137,7 +138,7 @@ export function journeySlos(
     }),
   );
   const target = availabilityTargetOf(design, design.journeys.get(journey));
-  if (target === undefined || isIdleJourney(design, journey)) return slos;
+  if (target === undefined) return slos;
   const met = hasSteadyState(report) && actual >= target;
   const reason = {
     ...(actual < availability && { outagesOnly: availability }),

@@ -38,7 +38,8 @@ export function journeyTable(
     const meter = ms === null ? 0 : ms / (latencyMs.p999 || 1);
     return ms === null ? [] : [[metricHeading(journeyMetrics[name]), cell(name, { meter, isStrong: name === "p99" })]];
   });
-  const slos = targets.map((slo, target) => [
+  const checked = journey.offeredPerSecond > 0 ? targets : [];
+  const slos = checked.map((slo, target) => [
     `p${formatNumber(slo.percentile, { digits: 6 })} SLO of ${formatDurationMs(slo.ms)}`,
     metricCells({ actualMs: latencyTargetMetric }, slo, { of: "target", id, target }).cell("actualMs", {
       note: slo.isNotEvaluated ? "Not evaluated" : slo.met ? "Met" : "Missed",
