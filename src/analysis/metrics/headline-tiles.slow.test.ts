@@ -159,6 +159,13 @@ test("replaces availability with the requests above capacity in an overload", ()
   expect(availability).toMatchObject({ label: "Failed requests", value: "53%", unit: "" });
 });
 
+test("replaces availability with the requests that an estimated limit rejects, although the design passes", () => {
+  const settings = { rateLimitPerSecond: 30, burst: 30, latencyMs: 250 };
+  const file = singleService(1000, [{ ratePerSecond: 750 }], { kind: "notification-provider", settings });
+  expect(analyzeFile(file).report.verdict.passed).toBe(true);
+  expect(tileOf("availability", file)).toBe("96% | near | order, 96% fail");
+});
+
 test("shows no latency or availability for an unsolved design, and gives the reason", () => {
   const { design, report } = analyzeFile(withRate(400, 100));
   const unsolved = { ...report, isUnsolved: true } as const;

@@ -234,7 +234,7 @@ function failureTile(design: Design, report: HeadlineReport): MetricTile | null 
     label: "Failed requests",
     value,
     unit: isUniform ? "" : "overall",
-    status: "missed",
+    status: passesAsRead(report.verdict) ? "near" : "missed",
     subject: journeyLabel(design, worst.id),
     detail: `, ${formatWorstShare(worst.outcome)}`,
     ...(isUniform && { caption: describeRest(total) }),

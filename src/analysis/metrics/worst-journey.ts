@@ -111,7 +111,10 @@ export function mostFailingRow<Journey extends JourneyWithRows<Journey>>(
   // An overload can fail too few requests of any one row to single it out.
   const failingIds = idsOf(report.journeys.filter((journey) => isFailing(verdict, journey)));
   const affected = rows.filter(({ id }) => failingIds.includes(journeyIdOf(id)));
-  return mostFailing(verdict, failing.length > 0 ? failing : affected, "availability") ?? null;
+  // The verdict tolerates what some rate limits reject, but those requests still fail.
+  const tolerated = rows.filter((row) => failedShareOf(row) > maxErrorRate);
+  const candidates = [failing, affected, tolerated].find(({ length }) => length > 0) ?? [];
+  return mostFailing(verdict, candidates, "availability") ?? null;
 }
 
 /** Returns the rows of the journey table that can stand for the design's latency. */
