@@ -1,11 +1,12 @@
 import { sessionKinds } from "#library/families.ts";
 import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
+import { serverDemandOf } from "#src/analysis/compile/demand.ts";
 import { readReplicasOver } from "#src/analysis/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { maxInstancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
 import { shardsIn } from "#src/core/component-api/sharding.ts";
-import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import type { Demand } from "#src/core/engine/model/demand.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { isSingleThreaded } from "./data-access.ts";
 
@@ -20,11 +21,6 @@ interface ConnectionUsage {
   /** The most connections that clients can open to one shard. */
   readonly used: number;
   readonly limit: number;
-}
-
-interface LoadedModel {
-  readonly prepared: PreparedModel;
-  readonly load: number;
 }
 
 /** Whether a node is a database server that spends a process or thread on each connection. */
@@ -43,9 +39,9 @@ export function isPooler({ expectations }: ResolvedNode): boolean {
 
 /**
  * Returns each database's connections and its limit. A serverless function opens one connection per running function
- * instance, so it counts only if `traffic` is given.
+ * instance, so it counts only if `demand` is given.
  */
-export function connectionUsage(compiled: CompiledDesign, traffic?: LoadedModel): readonly ConnectionUsage[] {
+export function connectionUsage(compiled: CompiledDesign, demand?: Demand): readonly ConnectionUsage[] {
   const { resolved } = compiled;
   return resolved.nodes.filter(hasConnectionLimit).flatMap((database) => {
     const edges = clientEdges(resolved, database).filter(({ index }) => compiled.callsOfEdge[index]?.length);
@@ -53,7 +49,7 @@ export function connectionUsage(compiled: CompiledDesign, traffic?: LoadedModel)
     const { maxConnections, instances } = database.settings;
     const hasLimit = typeof maxConnections === "number";
     const used = edges.reduce((sum, edge) => {
-      if (edge.connectionPool === null) return sum + assumedConnections(compiled, edge, traffic);
+      if (edge.connectionPool === null) return sum + assumedConnections(compiled, edge, demand);
       // A pooler's pool stands for its connections to the primary and the replicas together. The connection limit
       // risk counts them all against a limit that the design sets, so do the same in that case.
       const servers = isPooler(edge.source) && !hasLimit ? serversPerShard(resolved, edge) : 1;
@@ -83,14 +79,16 @@ function serversPerShard(resolved: ResolvedDesign, edge: ResolvedEdge): number {
   return 1 + replicas / shardsIn(edge.target.kind.id, edge.target.settings);
 }
 
-function assumedConnections(compiled: CompiledDesign, { source, target }: ResolvedEdge, traffic?: LoadedModel): number {
+function assumedConnections(compiled: CompiledDesign, { source, target }: ResolvedEdge, demand?: Demand): number {
   const { kind, serving, index } = source;
   if (!kind.tags.includes("serverless")) {
     const threads = serving?.holdsWorkerWhileWaiting === true ? serving.concurrency : assumedPoolSize;
     return Math.min(threads, assumedPoolSize) * maxInstancesOf(source);
   }
-  const perSecond =
-    (traffic?.prepared.unthrottled.arrivals[compiled.stationOfNode[index] ?? -1] ?? 0) * (traffic?.load ?? 0);
+  const own = demand && serverDemandOf(compiled, demand, index);
+  if (own === undefined) return 0;
+  // A blocking function keeps its connection while it waits for its other calls.
+  if (serving?.holdsWorkerWhileWaiting === true) return own.busyServers;
   // Little's law: running instances = request rate × time per request.
-  return (perSecond * ((serving?.latencyMs ?? 0) + (target.serving?.latencyMs ?? 0))) / 1000;
+  return (own.demandPerSecond * ((serving?.latencyMs ?? 0) + (target.serving?.latencyMs ?? 0))) / 1000;
 }

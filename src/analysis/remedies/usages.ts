@@ -49,7 +49,7 @@ export function createTrial(variant: Variant): Trial {
 
 const resources = { servers: "capacity", "rate-limit": "rate-limit", link: "bandwidth", connections: "pool" } as const;
 
-function usagesOf({ compiled, prepared, load, demand }: Variant): Usages {
+function usagesOf({ compiled, prepared, demand }: Variant): Usages {
   const { nodeIds, edgeIds, stations } = prepared.model;
   const usages = new Map<string, Usage>();
   const add = (node: string, resource: Resource, utilization: number, id = node): void => {
@@ -81,7 +81,6 @@ function usagesOf({ compiled, prepared, load, demand }: Variant): Usages {
     for (const { source } of compiled.resolved.incoming[index] ?? [])
       add(source.node.id, "capacity", perSecond / maxRate, `${source.node.id} partitions`);
   }
-  for (const { node, used, limit } of connectionUsage(compiled, { prepared, load }))
-    add(node, "connections", used / limit);
+  for (const { node, used, limit } of connectionUsage(compiled, demand())) add(node, "connections", used / limit);
   return usages;
 }

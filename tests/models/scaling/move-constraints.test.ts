@@ -6,6 +6,7 @@ import { explainLimit } from "#src/analysis/remedies/explain-limit.ts";
 import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
 import { machineSettingsFor } from "#src/analysis/remedies/machine-size.ts";
 import { RemedyContext, recordsPerSecond } from "#src/analysis/remedies/remedy-context.ts";
+import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
@@ -65,6 +66,17 @@ test("a pooler bounds the connections of a large tier", () => {
   const design = forum({ app: { instances: 80 } });
   expect(connectionUsage(analyze(design).compiled)).toEqual([{ node: "db", used: 800, limit: 500 }]);
   expect(connectionUsage(analyze(apply(design, "pooler")).compiled)[0]?.used).toBeLessThan(100);
+});
+
+test("a function keeps its database connection while it waits for another call", () => {
+  const connectionsOf = (text: string): number => {
+    const { compiled, demand } = unwrap(variantOrProblems({ design: sketchFrom(text), catalog }, {}, 1));
+    return connectionUsage(compiled, demand())[0]?.used ?? 0;
+  };
+  const direct = "users reads 200/s -> lambda -> postgres";
+  const added = connectionsOf(`${direct}\nlambda -> pricing (latency: 500 ms): always`) - connectionsOf(direct);
+  // Little's law: 200 req/s × 0.5 s.
+  expect(added / 100).toBeCloseTo(1, 1);
 });
 
 test("twice the vCPUs halve utilization and cost more", () => {
