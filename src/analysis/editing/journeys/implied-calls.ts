@@ -3,7 +3,7 @@ import { journeyCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
 import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { labeledCount, leadingOperation } from "#src/analysis/inference/rules/guess-from-labels.ts";
-import { roleOf } from "#src/analysis/inference/sketch.ts";
+import { roleOf, takesQueries } from "#src/analysis/inference/sketch.ts";
 import { forwardsRequests, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -38,10 +38,10 @@ export function labelFields(
   label: string,
 ): CallFields {
   const kind = design.nodes.get(link.target)?.kind ?? "";
-  // A call to a pooler is a query to its database.
-  const role = kind === "connection-pooler" ? "store" : roleOf(kind);
-  const hasOwnOperation =
-    role === "store" || (link.source !== journey.source && (role === "cache" || role === "server"));
+  const role = roleOf(kind);
+  // A replica serves only reads, whatever the label says.
+  const isQuery = takesQueries({ kind, role }) && role !== "replica";
+  const hasOwnOperation = isQuery || (link.source !== journey.source && (role === "cache" || role === "server"));
   const percentage = otherMeasure.test(label) ? null : findPercentage(label);
   const factor = new RegExp(String.raw`\bx(${decimal}) per\b`).exec(label)?.[1];
   return toCallFields({
