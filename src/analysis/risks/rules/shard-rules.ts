@@ -144,7 +144,7 @@ export const scatterGather: StructuralRule = {
         ...(anyFieldKinds.has(shardKind ?? "") && { harm: "hygiene" as const }),
         title: `${formatPercent(shareOfReads)} of reads at ${nameOf(node)} fan out to ${formatCount(shardsAsked)} shards`,
         evidence: { shareOfReads, shardsAsked, shardKind, extraPerSecond, oneP99Ms, slowestP99Ms },
-        impact: `The fan-out adds ${formatRateOf(extraPerSecond)} across the shards. Each read waits for the slowest shard, so p99 latency is ${formatDurationMs(slowestP99Ms)} instead of ${formatDurationMs(oneP99Ms)}.`,
+        impact: `The fan-out adds ${formatRateOf(extraPerSecond, "queries")} across the shards. Each read waits for the slowest shard, so p99 latency is ${formatDurationMs(slowestP99Ms)} instead of ${formatDurationMs(oneP99Ms)}.`,
         ...scatterAdvice,
       };
     });
