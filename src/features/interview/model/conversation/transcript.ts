@@ -9,6 +9,7 @@ import { solutionLevel } from "../hints/hints.ts";
 import { roleName } from "../questions/question-entities.ts";
 import { candidate, eventKey, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
+import { isAnswerKey } from "../room/answer-key.ts";
 import { type EventOf, eventsOf, type InterviewEvent } from "../round/events.ts";
 import {
   type CandidateAnswer,
@@ -80,6 +81,7 @@ function withoutDrafts(events: readonly InterviewEvent[]): readonly InterviewEve
 }
 
 function linesOf(event: InterviewEvent, recording: Recording, round: Round): readonly Line[] {
+  if (isAnswerKey(event)) return [];
   switch (event.type) {
     case "message":
       return [event.by === candidate && !event.isAutomatic ? fromCandidate(event.text) : fromInterviewer(event.text)];
@@ -98,7 +100,7 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
     case "hint":
       return [fromInterviewer(`${event.level === solutionLevel ? "Solution" : "Hint"}: ${event.text}`)];
     case "asked":
-      return event.isAnswerKey ? [] : questionLines(event.asked);
+      return questionLines(event.asked);
     case "answered":
       return answerLines(event, recording, round);
     case "put-away":
@@ -146,6 +148,7 @@ function describeEntry({ id, text }: EventOf<"entry">, { question }: Recording):
 function describeConfirmation(event: EventOf<"role" | "rate">, recording: Recording): string {
   const design = lastDesign(recording);
   if (event.type === "role") {
+    if (event.isSuggested) return "";
     const name = roleName(recording.question, event.role);
     return `My ${name}: ${nodeNames(design, event.nodes).join(", ") || "none"}`;
   }

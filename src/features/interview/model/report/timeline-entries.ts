@@ -6,6 +6,7 @@ import { transcriptOf } from "../conversation/transcript.ts";
 import { roleName } from "../questions/question-entities.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { eventKey, type Recording, specOf } from "../recording/recording.ts";
+import { isAnswerKey } from "../room/answer-key.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
 import type { InterviewEvent } from "../round/events.ts";
 import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
@@ -26,6 +27,7 @@ export function buildTimelineEntries(recording: Recording): readonly TimelineEnt
   const endMs = endTimeOf(recording.events);
   const turns = groupBy(transcriptOf(recording), ({ key }) => key.replace(/ \d+$/, ""));
   const eventEntries = recording.events.flatMap((event): readonly TimelineEntry[] => {
+    if (isAnswerKey(event)) return [];
     const lines = turns.get(eventKey(event))?.map(({ text }) => text) ?? [];
     const { text = lines.join(" · "), kind = "said", relatedIds = [] } = describeEvent(event, recording);
     return text === "" || event.atMs > endMs ? [] : [{ atMs: event.atMs, kind, text, relatedIds }];

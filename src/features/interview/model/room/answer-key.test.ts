@@ -6,6 +6,7 @@ import { transcriptOf } from "../conversation/transcript.ts";
 import { nextBranch, proseQuestion } from "../deep-dives/branches.ts";
 import { assessAnswer } from "../follow-ups/assess-follow-ups.ts";
 import type { Recording } from "../recording/recording.ts";
+import { buildTimelineEntries } from "../report/timeline-entries.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { isAnswerKey, splitAnswerKey } from "./answer-key.ts";
 
@@ -38,4 +39,17 @@ test("the conversation shows a split question once", () => {
 test("a question without an answer key stays one event", () => {
   const event = { type: "asked", asked: proseQuestion("typed", "Why?") } as const;
   expect(splitAnswerKey(event)).toEqual([event]);
+});
+
+test("a failure's repair and expected outcome arrive only with its key", () => {
+  const ball = required(before.question.curveBalls[0], "failure");
+  const idea = required(ball.repair, "repair").idea;
+  const thrown = appendSteps(before, ...splitAnswerKey({ type: "curve-ball", ball, effects: [] }));
+  const sent = thrown.events.filter((event) => !isAnswerKey(event));
+  expect(JSON.stringify(sent)).not.toContain(idea);
+  expect(JSON.stringify(sent)).not.toContain('"outcome"');
+  expect(roundOf(sent).curveballs.get(ball.id)?.curveball.journey).toBe(ball.journey);
+  expect(roundOf(thrown.events).curveballs.get(ball.id)).toMatchObject({ curveball: ball, endedAtMs: null });
+  for (const lines of [transcriptOf(thrown), buildTimelineEntries(thrown)])
+    expect(lines.filter(({ text }) => text === ball.says)).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import { sameJson } from "#src/core/util/same-json.ts";
+import type { Curveball } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 
@@ -8,15 +9,17 @@ function withoutAnswerKey({ id, dimension, text, about, weight, answer }: Follow
   return { id, dimension, text, about, weight, answer: choices, worked: "", shows: [], supposed: [] };
 }
 
-/** Splits a live question into one event for the candidate, and one that the host holds back until the end. */
+/** The candidate's browser checks the design against the other fields. */
+const withoutSolution = ({ repair: _repair, outcome: _outcome, ...curveball }: Curveball): Curveball => curveball;
+
+/** Splits a live question or failure into one event for the candidate, and one that the host holds back until the end. */
 export function splitAnswerKey(event: InterviewEventData): readonly InterviewEventData[] {
-  if (event.type !== "asked") return [event];
-  const question = withoutAnswerKey(event.asked);
-  if (sameJson(question, event.asked)) return [event];
-  return [
-    { type: "asked", asked: question },
-    { ...event, isAnswerKey: true },
-  ];
+  if (event.type !== "asked" && event.type !== "curve-ball") return [event];
+  const shown =
+    event.type === "asked"
+      ? { ...event, asked: withoutAnswerKey(event.asked) }
+      : { ...event, ball: withoutSolution(event.ball) };
+  return sameJson(shown, event) ? [event] : [shown, { ...event, isAnswerKey: true }];
 }
 
-export const isAnswerKey = (event: InterviewEventData): boolean => event.type === "asked" && event.isAnswerKey === true;
+export const isAnswerKey = (event: InterviewEventData): boolean => "isAnswerKey" in event && event.isAnswerKey === true;

@@ -98,8 +98,8 @@ export const promptEventFields = {
   revealed: { asked: longText },
   /** The candidate's question card was dismissed. An unanswered question can be asked again. */
   "put-away": { asked: longText },
-  /** `effects` name the nodes that the curveball hit at that time. */
-  "curve-ball": { ball: curveball, effects },
+  /** `effects` name the nodes that the curveball hit at that time. In a live interview, only the repeat has its repair. */
+  "curve-ball": { ball: curveball, effects, isAnswerKey: optional(flag) },
   /** The design survived the curveball. `sinceMs` is the time of the edit that achieved this. */
   recovered: { ball: idSchema, sinceMs: elapsedMsSchema },
   over: { ball: idSchema },
@@ -143,8 +143,9 @@ export const eventFields = {
   path: { journey: idSchema, nodes: ids, edges: ids, route: optional(routeSchema), isCorrection },
   /**
    * `nodes` fill the role or hold the entity, and is empty if none does. `among` lists the nodes that could at the time.
+   * `isSuggested` marks a suggested store that the candidate confirmed with the routes.
    */
-  role: { role: idSchema, nodes: ids, among: ids, isCorrection },
+  role: { role: idSchema, nodes: ids, among: ids, isCorrection, isSuggested: optional(flag) },
   "deep-dive-started": { id: idSchema, title: label, prompt: longText, curveball: optional(idSchema) },
   /** Computed when the wrap-up is locked. `nodes` are correct answers. Others are wrong only if `isCertain` is set. */
   bottleneck: { nodes: ids, isCertain: flag, text: longText },

@@ -72,6 +72,7 @@ export function reducePromptState(
       };
     case "curve-ball": {
       const { ball, effects } = event;
+      if (event.isAnswerKey) return { curveballs: updateItem(curveballs, ball.id, () => ({ curveball: ball })) };
       const earlier = curveballs.get(ball.id);
       if (earlier?.endedAtMs === null) return {};
       // Only one curveball is active at a time, because each is evaluated under its effects alone.
