@@ -131,3 +131,14 @@ Seat map service -> Seat map cache, Booking DB; Hold service -> Booking DB; Chec
   const outage = prepareFailure({ ...confirmed, nodeId: "seat-map-cache", type: "down" });
   expect(outage?.prediction?.worked).toMatch(/^(?!.*only copy).*View the seat map/);
 });
+
+test("a hint queues a charge only if the reference design does", async () => {
+  const hintFor = async (questionId: string, client: string, failureId: string) => {
+    const { request, eventOf } = await prepare(questionId, `${client} -> LB -> Order service -> Orders DB, Stripe`);
+    return hintOf(request, eventOf(failureId));
+  };
+  expect(await hintFor("food-delivery", "Customers", "payments-down")).toMatch(/^Draw a fallback for Stripe\./);
+  const queued = await hintFor("order-saga", "Shoppers", "bank-down");
+  expect(queued).toMatch(/^Queue the work for Stripe\./);
+  expect(queued?.split(". ")).toHaveLength(4);
+});

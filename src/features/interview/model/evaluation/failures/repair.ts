@@ -7,7 +7,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { groupBy, indexById } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
@@ -68,16 +68,23 @@ function connect(source: string, target: string): Edit {
 export function describeRepair(design: Design, { goal, steps }: Repair): string {
   const added = steps.flatMap((step) => (step.type === "add" ? step.node : []));
   const named = { nodes: indexById([...design.nodes.values(), ...added]) };
-  return [goal, ...steps.map((step) => describeStep(named, step))].join(" ");
+  // Steps of one type share a sentence.
+  const sentences = [...groupBy(steps, ({ type }) => type)].map(([type, group]) => {
+    const phrases = group.map((step) => describeStep(named, step));
+    return `${verbs[type]} ${type === "connect" ? phrases.join(", then ") : joinWithAnd(phrases)}.`;
+  });
+  return [goal, ...sentences].join(" ");
 }
+
+const verbs = { add: "Add", connect: "Connect", label: "Label", disconnect: "Delete" } as const;
 
 function describeStep(named: Pick<Design, "nodes">, step: RepairStep): string {
   if (step.type === "add") {
     const { kind, name } = step.node;
-    return `Add a new ${inSentence(catalog.get(kind)?.title ?? kind)} named “${name}”.`;
+    return `a new ${inSentence(catalog.get(kind)?.title ?? kind)} named “${name}”`;
   }
   const list = (ids: readonly string[]): string => joinWithAnd(nodeNames(named, ids));
-  if (step.type === "connect") return `Connect ${list(step.sources)} to ${list(step.targets)}.`;
+  if (step.type === "connect") return `${list(step.sources)} to ${list(step.targets)}`;
   const connection = `the connection from ${nodeName(named, step.source)} to ${nodeName(named, step.target)}`;
-  return step.type === "label" ? `Label ${connection} “${step.label}”.` : `Delete ${connection}.`;
+  return step.type === "label" ? `${connection} “${step.label}”` : connection;
 }
