@@ -4,7 +4,11 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { confirmPathEvent, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
+import {
+  confirmPathEvent,
+  confirmPlacementEvents,
+  listPaths,
+} from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 import {
   designAfter,
@@ -40,11 +44,11 @@ export const appendDrawing = (recording: Recording, text: string): Recording =>
   appendSteps(recording, drawOn(lastDesign(recording), text));
 
 export function confirmAllPaths(recording: Recording): Recording {
-  const paths = listPaths(recording, lastDesign(recording), roundOf(recording.events));
   const design = lastDesign(recording);
-  return storeRoutes(
-    appendSteps(recording, ...paths.flatMap(({ journey, path }) => (path ? confirmPathEvent(design, journey) : []))),
-  );
+  const round = roundOf(recording.events);
+  const paths = listPaths(recording, design, round);
+  const routes = paths.flatMap(({ journey, path }) => (path ? confirmPathEvent(design, journey) : []));
+  return storeRoutes(appendSteps(recording, ...routes, ...confirmPlacementEvents(recording, design, round)));
 }
 
 /** Stores confirmed routes in the design, as the candidate's editor does. */

@@ -4,7 +4,7 @@ import { type JourneySteps, journeySteps } from "#src/analysis/metrics/steps/jou
 import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { findById, isSubset } from "#src/core/util/collections.ts";
+import { findById, isSubset, unique } from "#src/core/util/collections.ts";
 import { entitiesOf, placementId, roleName } from "../questions/question-entities.ts";
 import { candidate, type Recording, specOf } from "../recording/recording.ts";
 import { designAfter, lastDesign } from "../recording/replay.ts";
@@ -68,6 +68,9 @@ export function listPaths(recording: Recording, design: Design, round: Round): r
   });
 }
 
+const nodesOnPaths = (paths: readonly PathState[]): readonly string[] =>
+  unique(paths.flatMap(({ path }) => [...(path?.nodeIds ?? [])]));
+
 export const needsConfirmation = ({ status }: PathState): boolean => status === "unconfirmed" || status === "changed";
 
 /** Returns the event that confirms the calls that a journey makes in this design. */
@@ -96,18 +99,17 @@ export function describeCorrections(recording: Recording): readonly string[] {
   });
 }
 
-/** Returns null if the answer is outdated: its component was deleted, or another that could fill the role was added. */
-function currentRoleNodes(
+/** Returns false if the answer is outdated: its component was deleted, or another that could fill the role was added. */
+function isCurrent(
   design: Design,
   candidates: readonly string[],
   { nodes, among }: EventOf<"role">,
   round: Round,
-): readonly string[] | null {
+): boolean {
   // After a failure, a similar new component is its replica or fallback.
   const isSettled = nodes.length > 0 && round.curveballs.size > 0;
   const rivals = candidates.filter((id) => primaryOf(design, id) === undefined);
-  const isCurrent = nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(rivals, among));
-  return isCurrent ? nodes : null;
+  return nodes.every((id) => design.nodes.has(id)) && (isSettled || isSubset(rivals, among));
 }
 
 /**
@@ -127,16 +129,23 @@ export function confirmationsOf(
     ...(question.roles ?? []).map((role) => [role.id, candidatesForRole(design, role)] as const),
     ...entitiesOf(question).map((entity) => [placementId(entity), possibleHolders(design, entity)] as const),
   ]);
-  const roles = [...candidatesById].flatMap(([id, candidates]) => {
+  const paths = listPaths(recording, design, round);
+  const routed = nodesOnPaths(paths);
+  const answers = [...candidatesById].flatMap(([id, candidates]) => {
     const event = round.roles.get(id);
-    const nodes = event === undefined ? null : currentRoleNodes(design, candidates, event, round);
-    return nodes === null ? [] : [[id, nodes] as const];
+    if (event === undefined) return [];
+    // A store that no route uses must not move a confirmed suggestion.
+    const rivals = event.isSuggested ? candidates.filter((node) => routed.includes(node)) : candidates;
+    return isCurrent(design, rivals, event, round) ? event : [];
   });
+  const nodesByRole = (events: readonly EventOf<"role">[]): Confirmations["roles"] =>
+    Object.fromEntries(events.map(({ role, nodes }) => [role, nodes]));
   return {
-    journeys: listPaths(recording, design, round)
+    journeys: paths
       .filter(({ status }) => status === "confirmed" || status === "missing")
       .map(({ journey }) => journey),
-    roles: Object.fromEntries(roles),
+    roles: nodesByRole(answers.filter(({ isSuggested }) => !isSuggested)),
+    suggestedStores: nodesByRole(answers.filter(({ isSuggested }) => isSuggested)),
     rates: [...round.rates.values()],
     acceptsStores: requiresConfirmation(recording),
     keyIdeas,
@@ -168,4 +177,24 @@ export function listPlacements(recording: Recording, drawn: Design, round: Round
   return placeEntities({ design, question, paths, confirmations }).filter(
     ({ entity, holders }) => holders.length + possibleHolders(design, entity).length > 0,
   );
+}
+
+/**
+ * Returns the events that store the suggested holders, so that later edits don't move them. A missing or unsuitable
+ * store isn't stored, because the edit that fixes it has to move the entity.
+ */
+export function confirmPlacementEvents(
+  recording: Recording,
+  design: Design,
+  round: Round,
+): readonly InterviewEventData[] {
+  const paths = listPaths(recording, design, round);
+  if (paths.some(({ path }) => path === null)) return [];
+  const among = nodesOnPaths(paths);
+  const stored = confirmationsOf(recording, design, round)?.suggestedStores ?? {};
+  return listPlacements(recording, design, round).flatMap(({ entity, holders, isAnswered, suits }) => {
+    const role = placementId(entity);
+    const isOpen = !isAnswered && !Object.hasOwn(stored, role);
+    return isOpen && holders.some(suits) ? { type: "role", role, nodes: holders, among, isSuggested: true } : [];
+  });
 }

@@ -10,6 +10,8 @@ export interface Confirmations {
   readonly journeys: readonly string[];
   /** Node IDs by role ID. An empty list means that no component fills the role. */
   readonly roles: Readonly<Record<string, readonly string[]>>;
+  /** The suggested holders that the candidate confirmed, by placement ID. Unlike a choice, they don't rule out a copy. */
+  readonly suggestedStores?: Readonly<Record<string, readonly string[]>>;
   readonly rates?: readonly EventOf<"rate">[];
   /** True if the candidate saw the suggested stores of the entities, and confirmed them with the paths. */
   readonly acceptsStores?: boolean;

@@ -8,6 +8,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import type { RouteQuestion } from "#src/features/interview/model/conversation/route-question.ts";
 import {
   confirmPathEvent,
+  confirmPlacementEvents,
   needsConfirmation,
   type PathState,
 } from "#src/features/interview/model/evaluation/confirmations.ts";
@@ -62,7 +63,7 @@ interface RouteConfirmationProps {
 }
 
 function RouteConfirmation({ paths, onDone }: RouteConfirmationProps): ReactElement {
-  const { log, recording } = useInterview();
+  const { log, recording, round } = useInterview();
   const session = useSessionCommands();
   const pending = paths.filter(needsConfirmation);
   const task =
@@ -73,7 +74,10 @@ function RouteConfirmation({ paths, onDone }: RouteConfirmationProps): ReactElem
   const confirmLabel = pending.length > 0 ? "Confirm and continue" : "Start deep dives";
 
   function confirm(): void {
-    for (const { journey } of pending) log.add(confirmPathEvent(session.getDesign(), journey));
+    const design = session.getDesign();
+    const placements = confirmPlacementEvents(recording, design, round);
+    for (const { journey } of pending) log.add(confirmPathEvent(design, journey));
+    for (const event of placements) log.add(event);
     selectJourney(session, null);
     changePhase(session, log, "deepen");
   }

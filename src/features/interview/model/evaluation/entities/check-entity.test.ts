@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { edgesTo } from "#src/core/design/queries.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
@@ -9,7 +10,9 @@ import { placementId, withDataFlows } from "../../questions/question-entities.ts
 import { readQuestion } from "../../questions/read-question.ts";
 import type { Recording } from "../../recording/recording.ts";
 import { lastDesign } from "../../recording/replay.ts";
+import { eventsOf } from "../../round/events.ts";
 import { roundOf } from "../../round/interview-round.ts";
+import { joinRoute } from "../../routes/correct-route.ts";
 import { listPlacements } from "../confirmations.ts";
 
 async function judge(given: string | Question, text: string) {
@@ -178,3 +181,25 @@ test.each([false, true])(
     expect(placementOf(replicated)).toMatchObject({ holders: ["counts-db"], isAnswered: isChosen });
   },
 );
+
+test("a confirmed suggestion survives a rename, and moves if a new store joins a route", async () => {
+  const holdersOf = (recording: Recording) =>
+    listPlacements(recording, lastDesign(recording), roundOf(recording.events))[0]?.holders;
+  const started = await startCurrentRecording("url-shortener");
+  const confirmed = confirmAllPaths(appendDrawing(started, "Browsers -> api -> Main (cassandra), Other (postgres)"));
+  const design = lastDesign(confirmed);
+  const other = { ...(design.nodes.get("other") ?? expect.unreachable()), name: "Links archive" };
+  const renamed = appendSteps(confirmed, { ...design, nodes: new Map(design.nodes).set("other", other) });
+  expect([confirmed, renamed].map(holdersOf)).toEqual([["main"], ["main"]]);
+
+  const extended = appendDrawing(confirmed, "api -> Links DB (postgres)");
+  const edgeId = edgesTo(lastDesign(extended), "links-db")[0]?.id ?? "";
+  const joined = joinRoute(lastDesign(extended), { journeyId: "shorten", edgeId });
+  expect(holdersOf(extended)).toEqual(["main"]);
+  expect(joined.ok && holdersOf(appendSteps(extended, joined.value))).toEqual(["links-db"]);
+});
+
+test("confirming the routes doesn't store a suggestion that doesn't suit its entity", async () => {
+  const drawn = appendDrawing(await startCurrentRecording("url-shortener"), "Browsers -> api -> redis");
+  expect(eventsOf(confirmAllPaths(drawn).events, "role")).toEqual([]);
+});

@@ -131,7 +131,8 @@ function placeEntity(diagram: Diagram, entity: QuestionEntity, origin: Placement
     });
   const rules = origin ? rulesForCopy(origin) : rulesForSource(design, options, words, writers.length > 0);
   const primaries = options.filter(({ node }) => primaryOf(design, node.id) === undefined);
-  const holders = answer ?? suggestHolders(design, primaries, rules, usualTypes);
+  const holders =
+    answer ?? confirmedSuggestion(diagram, entity) ?? suggestHolders(design, primaries, rules, usualTypes);
   const given = writers.length === 0 && origin === undefined ? holders.filter((id) => isIn(design, id, "store")) : [];
   const keepers = holders.filter((id) => options.some(({ node, isWritten }) => node.id === id && isWritten));
   const sources = given.length > 0 || writers.length > 0 || origin ? [...given, ...keepers] : holders;
@@ -236,6 +237,15 @@ function answerFor(
     .filter((own) => matchEntity(entityName(own), question)?.id === entity.id)
     .flatMap(listedHolders);
   return listed.length === 0 ? undefined : unique(listed);
+}
+
+/** The review also evaluates earlier versions of the diagram, which can lack the confirmed stores. */
+function confirmedSuggestion(
+  { design, confirmations }: Diagram,
+  entity: QuestionEntity,
+): readonly string[] | undefined {
+  const holders = new Map(Object.entries(confirmations?.suggestedStores ?? {})).get(placementId(entity));
+  return holders?.every((id) => design.nodes.has(id)) ? holders : undefined;
 }
 
 /** Returns the only entity that a name means: by its whole name, by a word of it, and then by a hint. */
