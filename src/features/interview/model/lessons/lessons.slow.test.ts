@@ -17,7 +17,7 @@ const rightFixes: Readonly<Record<string, string>> = {
   caching: "Give the cache 12 GB",
   "cache-stampedes": "Coalesce concurrent misses",
   replicas: "Read from the primary after a save",
-  sharding: "Cache the viral post",
+  sharding: "Cache posts for 5 seconds",
   queues: "Use 16 partitions",
   "rate-limiting": "Limit the partner to 200 req/s",
   indexing: "Index (customer_id, created_at)",
@@ -121,10 +121,14 @@ test("marks show idle consumers, a slowdown, and a replica's reads", () => {
   expect(markOf(runOf("replicas"), "replicas")?.ratePerSecond).toBeCloseTo(6100);
 });
 
-test("the viral post gets half of the reads, and caching it evens out the shards", () => {
+test("the viral post gets half of the reads, and a cache leaves the shards only its computed misses", () => {
   const evenShare = 4500 / 3;
   expect(runOf("sharding").metrics[1]?.value).toBeCloseTo((4500 + evenShare) / 4000);
-  expect(runOf("sharding", 0).metrics[1]?.value).toBeCloseTo(evenShare / 4000);
+  const cached = runOf("sharding", 0);
+  expect(cached.design.nodes.get("cache")?.settings).not.toHaveProperty("hitRatio");
+  // At this skew, about 500 posts are read in any 5 seconds, so about 1% of the reads miss.
+  expect(cached.metrics[1]?.value).toBeGreaterThan(0.005);
+  expect(cached.metrics[1]?.value).toBeLessThan(0.03);
 });
 
 test("a setting that the text syntax can't read is an error", () => {

@@ -125,11 +125,9 @@ Router -> Shard 1 (shard, 4000 rps each), Shard 2 (shard, 4000 rps each), Shard 
   ],
   fixes: [
     {
-      title: "Cache the viral post",
-      // The router's skew describes the reads that reach it, and the hot key is no longer among them.
-      edit: `API -> Cache (cache, x1, hitRatio: 50%, TTL 5s)
-API -> Router: on miss
-Router (keySkew: 0)`,
+      title: "Cache posts for 5 seconds",
+      edit: `API -> Cache (cache, x1, keys: 1000000, skew: 1.7286, TTL 5s)
+API -> Router: on miss`,
       why: "Sharding spreads different keys, but all requests for one key go to one shard. A key that's read this often is ideal for a cache, even with a TTL of a few seconds. A key that's hot for writes needs another fix, such as splitting it into several keys.",
     },
     {
