@@ -42,7 +42,7 @@ test("failing a component during a simulation raises the error rate until it rec
   await test.step("the finished run has a summary", async () => {
     await player(page).getByRole("radio", { name: "Max" }).check();
     await expect(player(page).getByRole("region", { name: "Run summary" })).toContainText(
-      /Failed requests [1-9].*Worst period.*Recovered at/u,
+      /Failed requests [1-9].*Most failures.*Recovered at/u,
       longTimeout,
     );
     await player(page).getByRole("button", { name: "Stop" }).click();

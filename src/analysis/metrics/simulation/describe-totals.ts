@@ -27,8 +27,8 @@ export function describeTotals(
   if (totals.lostMessages > 0) run.push(["Lost messages", formatWhole(totals.lostMessages)]);
   if (worst !== null)
     run.push([
-      "Worst period",
-      `${formatFailed(worst)} failed from ${formatSeconds(worst.fromSeconds)} to ${formatSeconds(worst.toSeconds)}`,
+      "Most failures",
+      `${formatWhole(worst.failedRequests)} (${formatFailed(worst)}) from ${formatSeconds(worst.fromSeconds)} to ${formatSeconds(worst.toSeconds)}`,
     ]);
   run.push([
     "Peak backlog",

@@ -43,6 +43,13 @@ function trafficSeries(points: readonly SeriesPoint[]): readonly ReturnType<type
   });
 }
 
+/** A stall of one point, such as a cache refill, is no backlog if the points on both sides are healthy. */
+function isUnhealthy(history: readonly (LiveTraffic | undefined)[], index: number): boolean {
+  const status = history[index]?.status;
+  const isIsolated = history[index - 1]?.status === "ok" && history[index + 1]?.status === "ok";
+  return status === "failing" || (status === "falling-behind" && !isIsolated);
+}
+
 /** Charts successful against offered requests. While a backlog drains, more succeed than arrive. */
 export function successChart(points: readonly SeriesPoint[]): LiveChartData {
   const totals = trafficSeries(points).map(({ total }) => total);
@@ -52,9 +59,9 @@ export function successChart(points: readonly SeriesPoint[]): LiveChartData {
     shortTitle: "Successful",
     valueText: now === undefined ? NO_VALUE : formatCount(now.successfulPerSecond),
     note: now === undefined ? "" : `req/s, ${formatCount(now.offeredPerSecond)} offered`,
-    samples: totals.map(({ successfulPerSecond, status }) => ({
+    samples: totals.map(({ successfulPerSecond }, index) => ({
       value: successfulPerSecond,
-      isAlert: status !== "ok",
+      isAlert: isUnhealthy(totals, index),
     })),
     reference: {
       label: now?.status === "falling-behind" ? "Offered (queues grow)" : "Offered",
@@ -82,17 +89,21 @@ interface ChartedJourney {
 export function latencyChart(points: readonly SeriesPoint[], { id, name, sloMs }: ChartedJourney): LiveChartData {
   const history = trafficSeries(points).map(({ journeys }) => journeys.get(id));
   const now = history.at(-1);
-  const isAlert = (journey: LiveJourney): boolean => {
+  const isAlert = (journey: LiveJourney, index: number): boolean => {
     const { p99Ms, sustainedP99Ms, status } = journey;
     if (p99Ms === null) return status !== "ok";
+    if (sloMs === null) return status === "falling-behind" && isUnhealthy(history, index);
     // Failed requests count against the SLO, so more than 1% of them misses it.
-    return sloMs === null ? status === "falling-behind" : sustainedP99Ms > sloMs || liveFailedShare(journey) > 0.01;
+    return sustainedP99Ms > sloMs || liveFailedShare(journey) > 0.01;
   };
   return {
     title: name === null ? "p99 latency" : `p99 latency, ${name}`,
     valueText: formatDurationMs(now?.p99Ms ?? null),
     note: now === undefined ? "" : describeSample(now, sloMs ?? Number.POSITIVE_INFINITY),
-    samples: history.map((each) => ({ value: each?.p99Ms ?? null, isAlert: each !== undefined && isAlert(each) })),
+    samples: history.map((each, index) => ({
+      value: each?.p99Ms ?? null,
+      isAlert: each !== undefined && isAlert(each, index),
+    })),
     reference: sloMs === null ? null : { label: `SLO ${formatDurationMs(sloMs)}`, values: [sloMs] },
     formatTick: (ms) => (ms === 0 ? "0" : formatDurationMs(ms)),
   };

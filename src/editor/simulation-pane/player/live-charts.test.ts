@@ -24,6 +24,14 @@ describe("live charts", () => {
     expect(alerts(successChart(points))).toEqual([false, false, true]);
   });
 
+  test("a stall whose requests complete in the next interval isn't red", () => {
+    const points = [1000, 1000, 500, 1500].map((completedPerSecond, second) =>
+      seriesPoint(second, { journeys: [journeyPoint("read", { completedPerSecond })] }),
+    );
+    expect(alerts(successChart(points))).not.toContain(true);
+    expect(alerts(latencyChart(points, { id: "read", name: null, sloMs: null }))).not.toContain(true);
+  });
+
   test.each([
     ["is noisy", [95, 90, 110], [95, 90, 110], { value: 110, isBelow: false }],
     ["drops", [110, 110, 30], [110, 110, 30], { value: 110, isBelow: false }],
