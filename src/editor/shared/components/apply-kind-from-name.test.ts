@@ -76,6 +76,7 @@ test.each([
   ["external-api", "Government APIS", "external-api"],
   ["external-api", "Weather service", "external-api"],
   ["document-store", "Bag store", "document-store"],
+  ["document-store", "Bag store replica", "document-store"],
   ["serverless-function", "Bag processor", "serverless-function"],
   ["service", "Ledger", "service"],
   ["service", "Orders DB", "relational-database"],

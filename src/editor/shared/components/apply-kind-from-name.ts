@@ -63,6 +63,8 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   const isUndecided = node.kind === plainKind;
   // A name such as "Web" can also mean a service, so only a plain box with no callers becomes a client.
   if (kind.role === "source" && (!isUndecided || edgesTo(design, id).length > 0)) return;
+  // A replica of a store or a broker has its primary's type.
+  if (kind.role === "replica" && ["store", "broker"].includes(catalog.get(node.kind)?.role ?? "")) return;
   const change = () => void session.runOrNotify(label, changeKindAndName, args);
   if (isUndecided || (isNew && kind.isContainer && !hasKeys(userSettings(node)))) change();
   else if (term === null || kind.isContainer || term.nameClass !== "generic" || rulesOutType(term, node.kind))
