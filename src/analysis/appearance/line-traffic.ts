@@ -1,9 +1,12 @@
 import { journeySteps } from "#src/analysis/metrics/steps/journey-steps.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { EdgeReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
+import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { mapValues, maxOf } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { isMarkedDown } from "./blast-radius-appearance.ts";
 import { totalRate } from "./group-appearance.ts";
 import { countVisits } from "./step-numbers.ts";
 
@@ -51,6 +54,8 @@ interface TrafficSources {
   readonly simulated?: ReadonlyMap<string, number> | undefined;
   /** In a what-if answer, a connection that's normally idle can take over, so it isn't faded. */
   readonly isWhatIf: boolean;
+  /** The what-if answer's marks, by component ID. */
+  readonly marks: ReadonlyMap<string, AnswerMark> | undefined;
 }
 
 /** Below this rate, a simulated interval can have no calls by chance, and the line would flicker. */
@@ -68,11 +73,18 @@ function edgeRate(id: string, { reportOf, journey, simulated }: TrafficSources):
   return sampled === 0 && analyzed < minSampledRate ? analyzed : sampled;
 }
 
+/** Whether a what-if answer stops the traffic at either end of a line. */
+function isStopped({ source, target }: DesignEdge, { marks }: TrafficSources): boolean {
+  const isIdle = (id: string): boolean => marks?.get(id)?.utilization === 0;
+  return isMarkedDown(marks?.get(source)) || isIdle(source) || isIdle(target);
+}
+
 /** A line to a collapsed group has the sum of its connections. */
 export function lineRatesOf({ design, merged }: CollapsedView, sources: TrafficSources): LineRates {
   const rates = new Map<string, number>();
   const rateOf = (id: string): number | undefined => edgeRate(id, sources);
   for (const edge of design.edges.values()) {
+    if (isStopped(edge, sources)) continue;
     const rate = totalRate(merged.get(edge.id) ?? [edge], rateOf);
     if (rate !== null && (rate > 0 || !sources.isWhatIf)) rates.set(edge.id, rate);
   }

@@ -109,7 +109,7 @@ export function diagramAppearance(
   const hasWidths = !isSketch && !hasBlankMetrics && (journey === null || journeyTraffic !== null);
   const isWhatIf = marks.size > 0 || downNodeIds !== undefined;
   const lineRates: LineRates = hasWidths
-    ? lineRatesOf(groups, { reportOf: (id) => index.edges.get(id), journey: journeyTraffic, isWhatIf })
+    ? lineRatesOf(groups, { reportOf: (id) => index.edges.get(id), journey: journeyTraffic, isWhatIf, marks })
     : new Map();
   const widths = trafficWidths(lineRates);
   const stateOf = ({ id, target, drawnOnly }: DesignEdge, hasWidth: boolean): EdgeState => {

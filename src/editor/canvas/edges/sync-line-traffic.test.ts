@@ -7,6 +7,7 @@ import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { blastRadiusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -70,6 +71,16 @@ test("a selected journey sets the widths, and labels a rate only where it change
   const labeled = [...canvas.getState().journeyRates].filter(([, { isLabeled }]) => isLabeled);
   expect(byTarget(labeled)).toEqual({ audit: expect.objectContaining({ perSecond: 64, shownPerSecond: 640 }) });
   expect(Object.keys(byTarget(canvas.getState().labels))).not.toContain("reports");
+});
+
+test("a line has no traffic width if a what-if answer stops either end", () => {
+  const { ui } = openCanvas();
+  const marks = [
+    { node: "api", role: "cause", label: "Down", state: "down", utilization: null },
+    { node: "audit", role: null, label: "", utilization: 0 },
+  ] as const;
+  ui.set(blastRadiusSlice, { title: "", nodes: new Map(marks.map((mark) => [mark.node, mark])), cutEdges: new Set() });
+  expect(Object.keys(byTarget(ui.get(lineWidthsSlice))).sort()).toEqual(["api", "portal", "reports"]);
 });
 
 test.each([{ metricsVisibility: "hidden" }, { redaction: [] }] as const)("widths reveal nothing with %j", (hidden) => {

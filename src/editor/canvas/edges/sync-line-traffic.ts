@@ -67,5 +67,6 @@ function displayedRates(canvas: CanvasStore, session: Session): LineRates {
     journey,
     simulated: ui.get(playbackSlice).live?.edgeRates,
     isWhatIf: ui.get(blastRadiusSlice) !== null,
+    marks: ui.get(blastRadiusSlice)?.nodes,
   });
 }
