@@ -85,11 +85,13 @@ export function edgeLabelOf(design: Design, edge: DesignEdge, kindOf: KindOf, re
     labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
   if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
   else if (typeof settings.calls === "number" && settings.calls !== 1) labels.push(formatCalls(design, settings.calls));
-  if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
+  const batch = settings.batch ?? 1;
+  if (batch > 1) labels.push(formatBatch(batch));
   if (settings.endsLoop === true) labels.push("ends loop");
   if ((settings.callsPerTrip ?? 1) > 1) labels.push(`${settings.callsPerTrip} per trip`);
   if ((settings.concurrentCalls ?? 1) > 1) labels.push(`${settings.concurrentCalls} in parallel`);
-  if (typeof settings.work === "number" && settings.work !== 1) labels.push(`${formatNumber(settings.work)}× work`);
+  if (typeof settings.work === "number" && settings.work !== 1)
+    labels.push(`${formatNumber(settings.work)}× work${batch > 1 ? " per batch" : ""}`);
   if (settings.transaction === true) labels.push("transaction");
   if (settings.optional === true) labels.push("optional");
   if (settings.quorum !== undefined) labels.push(`quorum ${settings.quorum}`);

@@ -23,7 +23,17 @@ interface Facts {
   readonly target: string;
   readonly label: string;
   readonly cache: string;
+  readonly isFromClient: boolean;
   readonly value: GuessedValue["value"];
+}
+
+function entryReason({ source, target, value, isFromClient }: Facts): string {
+  if (value === "always") return `a CDN serves only static content, so ${target} gets every other request`;
+  if (!isFromClient) return `${target} serves static files through ${source}`;
+  if (value === "read") return `${source} has another entry point, and ${target} usually serves static content`;
+  if (value === "write")
+    return `${source} has another entry point for reads, so ${target} takes the uploads and writes`;
+  return `${source} divides its requests among its entry points`;
 }
 
 /** Each reason completes the sentence "Guessed because …". */
@@ -40,12 +50,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   job: ({ source, target }) => `${source} starts background work in ${target} and doesn't wait for it`,
   schedule: ({ source, label }) => `“${label}” suggests that each instance of ${source} calls on a schedule`,
   percentage: ({ source }) => `a percentage is a share of all the requests at ${source}`,
-  entry: ({ source, target, value }) =>
-    value === "read"
-      ? `${source} has another entry point, and ${target} usually serves static content`
-      : value === "write"
-        ? `${source} has another entry point for reads, so ${target} takes the uploads and writes`
-        : `a CDN serves only the static content, and ${source} still needs ${target} for the rest`,
+  entry: entryReason,
   lookup: ({ source }) => `${source} looks up data in a cache, and fetches it on a miss`,
   recomputed: ({ source, target }) => `${target} has a hit rate, so ${source} can respond without it`,
   uniform: ({ source }) => `${source} has no data that some requests write and others read`,
@@ -98,11 +103,13 @@ export function connectionGuess(design: Design, stored: DesignEdge, report: Edge
     target,
     label: edge.name ?? "",
     cache: nodeName(design, cache ?? callees(design, edge, "cache")[0]?.target ?? ""),
+    isFromClient: roleOf(design, edge.source) === "source",
   };
   const firstPerRule = guesses.filter(({ rule }, index) => guesses.findIndex((other) => other.rule === rule) === index);
-  const clauses = firstPerRule.flatMap(({ rule, value }) =>
-    isKnownRule(rule) ? reasons[rule]({ ...facts, value }) : [],
-  );
+  // The reason for an entry point already says how the requests split.
+  const hasEntry = firstPerRule.some(({ rule }) => rule === "entry");
+  const explained = firstPerRule.filter(({ rule }) => !hasEntry || rule !== "split");
+  const clauses = explained.flatMap(({ rule, value }) => (isKnownRule(rule) ? reasons[rule]({ ...facts, value }) : []));
   const values: Settings = Object.fromEntries(guesses.map(({ key, value }) => [key, value]));
   return {
     type: "connection",

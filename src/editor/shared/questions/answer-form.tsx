@@ -93,7 +93,7 @@ export function AnswerForm({
     <form className={styles["form"]} aria-label={question.question} onSubmit={confirm}>
       <p>{isolateRtl(question.reason)}</p>
       <fieldset aria-busy={!isCurrent}>
-        <legend>{metric && `${metric.title} with each answer`}</legend>
+        <legend>{metric?.title}</legend>
         {answers.map(({ label, isAssumed, text, result }, index) => (
           <label key={text} className={styles["answer"]}>
             <input {...radioProps(index)} />

@@ -112,7 +112,7 @@ const fixedClauses = new Map<string, Settings>([
 
 /** Clauses that give one number, by the connection setting that they describe. */
 const numberClauses: Readonly<Record<string, RegExp>> = {
-  work: /^([\d,.]{1,12})× work$/,
+  work: /^([\d,.]{1,12})× work(?: per batch)?$/,
   callsPerTrip: /^(\d{1,9}) per trip$/,
   concurrentCalls: /^(\d{1,9}) in parallel$/,
   connectionPool: /^pool (\d{1,9})$/,
