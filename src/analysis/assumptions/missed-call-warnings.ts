@@ -1,18 +1,21 @@
 import { catalog } from "#library/catalog.ts";
 import { unlistedCallsOf } from "#src/analysis/compile/journey-calls.ts";
 import { journeyHasTraffic } from "#src/analysis/compile/journey-rates.ts";
+import type { ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { reachedBy } from "#src/analysis/metrics/edge-uses.ts";
 import { connectionRatesOf, meetsRate } from "#src/analysis/paths/connection-rates.ts";
-import { additionalEdgeIds, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
+import { additionalEdgeIds, leadToCopies, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { applyEach, omit } from "#src/core/design/commands/command-result.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { receivedBy } from "./rate-warnings.ts";
 import type { TrafficWarning } from "./traffic-warnings.ts";
@@ -25,7 +28,10 @@ export function missedCallWarnings(design: Design): readonly TrafficWarning[] {
     // A connection with a rate has a warning of its own.
     if (edge.drawnOnly === true || edge.settings?.["ratePerSecond"] !== undefined) return [];
     const description =
-      describeIgnoredAlways(design, edge) ?? describeUnlisted(design, edge) ?? describeIdleGuess(design, edge);
+      describeIgnoredAlways(design, edge) ??
+      describeDividedCalls(design, edge) ??
+      describeUnlisted(design, edge) ??
+      describeIdleGuess(design, edge);
     if (description === null) return [];
     return { check: "unmet-rate", level: "warning", nodes: [edge.source], edges: [edge.id], ...description };
   });
@@ -45,8 +51,40 @@ function describeIgnoredAlways(design: Design, edge: DesignEdge): Description | 
   const start = `${connectionName(design, edge)} is set to Always, but gets ${formatRateOf(actual)}`;
   return {
     message: `${start} of ${formatRateOf(received)}, because ${nodeName(design, source)} treats it as a route.`,
+    ...beforeRoutingFix(edge),
+  };
+}
+
+function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
+  return {
     fix: "Make the call before routing",
     apply: (current) => setEdgeSetting(current, { id, key: "beforeRouting", value: true }),
+  };
+}
+
+/** Returns the IDs of the journeys whose every request makes a call, if the user set its calls per journey. */
+function wholeJourneyIds(edge: DesignEdge): readonly string[] {
+  const { calls, weight } = userSettings(edge);
+  if (!isPlainRecord(calls) || weight !== undefined) return [];
+  return Object.keys(calls).filter((id) => Number(calls[id]) >= 1);
+}
+
+/** A gateway divides a journey that two of its routes each ask for in full. The route with more journeys is the check. */
+function describeDividedCalls(design: Design, edge: DesignEdge): Description | null {
+  const journeyIds = wholeJourneyIds(edge);
+  if (journeyIds.length === 0 || design.nodes.get(edge.source)?.kind !== "api-gateway") return null;
+  const routes = routableEdges(design, edge.source).filter((route) => isRoutingChoice(design, route.edge));
+  const own = routes.find((route) => route.edge.id === edge.id);
+  if (own === undefined) return null;
+  const sharesJourney = (route: ResolvedEdge): boolean =>
+    wholeJourneyIds(route.edge).some((id) => journeyIds.includes(id));
+  const rivals = routes.filter((route) => route === own || (sharesJourney(route) && !leadToCopies(design, own, route)));
+  const widest = maxBy(rivals, (route) => wholeJourneyIds(route.edge).length);
+  if (rivals.length === 1 || widest !== own) return null;
+  const cause = `${nodeName(design, edge.source)} sends each request to one target`;
+  return {
+    message: `${connectionName(design, edge)} gets only some of the calls that you set, because ${cause}.`,
+    ...beforeRoutingFix(edge),
   };
 }
 

@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
+import { required } from "#src/core/util/required.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { missedCallWarnings } from "./missed-call-warnings.ts";
+
+const withRoutes = (routes: Record<string, string>) =>
+  sketchFrom(
+    [
+      "users -> gateway (api gateway)",
+      ...Object.entries(routes).map(([name, calls]) => `gateway -> ${name} (service): calls per request: ${calls}`),
+      "journey Browse: from users, reads, 600/s",
+      "journey Buy: from users, writes, 100/s",
+    ].join("\n"),
+  );
+
+test("warns if a gateway divides calls that the user set per journey, and its fix restores them", () => {
+  const design = withRoutes({ catalog: '{"Browse": 1}', fraud: '{"Browse": 1, "Buy": 1}', orders: '{"Buy": 1}' });
+  const warnings = missedCallWarnings(design);
+  expect(warnings.map(({ edges }) => edges)).toEqual([["gateway-to-fraud"]]);
+  const apply = required(warnings[0]?.apply, "a fix");
+  const fixed = required(valueOrNull(apply(design)), "a design");
+  expect(Object.fromEntries(connectionRatesOf(fixed)?.perSecond ?? [])).toMatchObject({
+    "gateway-to-catalog": 600,
+    "gateway-to-fraud": 700,
+    "gateway-to-orders": 100,
+  });
+  expect(missedCallWarnings(fixed)).toEqual([]);
+});
+
+test("doesn't warn if copies of one service share a journey", () => {
+  const design = withRoutes({ "catalog 1": '{"Browse": 1}', "catalog 2": '{"Browse": 1}', orders: '{"Buy": 1}' });
+  expect(missedCallWarnings(design)).toEqual([]);
+});
