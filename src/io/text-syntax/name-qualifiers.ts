@@ -28,6 +28,9 @@ const typeNoun =
 /** Detects descriptive text, such as "Java + MySQL" or "uses Redis". */
 const description = /[+,&/]|(?:^|\s)(?:uses?|using|with|via|and|for|to|from|backed|calls|reads|writes)(?:\s|$)/i;
 
+/** These say who runs a service, so they outrank a word such as "API" in its name. */
+const thirdParty = /^(?:third[ -]party(?: api| service)?|external (?:service|system))$/i;
+
 /**
  * Returns the type and product preset that text in parentheses sets, as in "api (worker)" or "orders (dynamodb)".
  * Returns null if the text only qualifies the name, as in "Booking service (MySQL)".
@@ -55,6 +58,7 @@ export function typeInParentheses(
   const namesContents = /\bjobs$/i.test(baseName) && ["broker", "store"].includes(catalog.get(kind)?.role ?? "");
   const isDefinite = match?.by !== "id" && !namesContents && typeNoun.test(normalizeForSearch(baseName));
   const baseKind = isDefinite ? recognizeName(baseName).kind : null;
+  if (baseKind === "service" && thirdParty.test(qualifier)) return { kind, preset: null };
   if (baseKind !== null && catalog.get(baseKind)?.role !== catalog.get(kind)?.role) return null;
   if (match === undefined) return { kind, preset: settingsOfProduct(qualifier, kind) };
   // The cast is safe because the conformance tests check that presets are valid JSON.

@@ -223,6 +223,7 @@ describe("text in parentheses", () => {
     ["Booking Service (Java + MySQL)", "Booking Service (Java + MySQL)", "service"],
     ["Ticket API (uses Redis)", "Ticket API (uses Redis)", "service"],
     ["Booking Service (MySQL)", "Booking Service (MySQL)", "service"],
+    ["Passport check API (third party)", "Passport check API", "external-api"],
     ["bookings (postgres)", "Bookings", "relational-database"],
     ["api (worker)", "API", "worker"],
     ["Checkout (Kubernetes) x6", "Checkout (Kubernetes)", "service"],
