@@ -2,7 +2,7 @@ import { type ReactElement, useRef, useState } from "react";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { clearUnread } from "#src/analysis/editing/journeys/clear-unread.ts";
-import { isLimitPending } from "#src/analysis/metrics/headline-metrics.ts";
+import { isLimitPending, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
 import { describeUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { type LeadSentence, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { recordName } from "#src/core/design/names.ts";
@@ -92,7 +92,7 @@ function useLeadSentence(): LeadSentence {
   if (headline === null) return { ...plain(`${reason}.`), ...describeUnread(design) };
   const sentence = leadSentence(design, headline);
   // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
-  const isHealthy = sentence.tone === "plain" && hasTraffic(design);
+  const isHealthy = sentence.tone === "plain" && peakRateOf(headline) > 0;
   if (isHealthy && isLimitPending(headline)) return lastLimit ? { ...lastLimit, title: sentence.title } : sentence;
   const limit = isHealthy ? sentence : null;
   if (limit?.detail !== lastLimit?.detail || limit?.capacity?.text !== lastLimit?.capacity?.text) setLastLimit(limit);
