@@ -89,6 +89,14 @@ test.each([
   await expectSimulated(design, down("server-1"), failed);
 });
 
+test("requests fail until DNS detects an outage behind its target, as they do if the target fails", () => {
+  const targets = "lb 1 -> server 1 x1\nfront -> lb 2 -> server 2 x1";
+  const design = behind("dns", targets, { healthCheck: "end-to-end" });
+  const behindTarget = outageOf(design, down("server-1"));
+  expect(behindTarget.inTimeline).toBe(300 * 90);
+  expect(behindTarget).toEqual(outageOf(design, down("lb-1")));
+});
+
 test("losing an idle standby fails no requests", () => {
   const outage = outageOf(sketchFrom(withStandby("lb")), down("server-2"));
   expect(outage).toEqual({ detectionMs: undefined, inTable: 0, inTimeline: 0 });

@@ -1,4 +1,6 @@
 import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
+import type { CompiledDesign } from "#src/analysis/compile/compiled-design.ts";
+import { checkedDependencies } from "#src/analysis/compile/link/deep-health-checks.ts";
 import { callerWaits } from "#src/analysis/compile/resolve/caller-waits.ts";
 import { maxInstancesOf, outgoingEdges, type ResolvedEdge } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
@@ -51,10 +53,12 @@ export function undetectedInstances(
 export function undetectedCopies(before: PreparedAnalysis, variant: Variant): Detections {
   const { resolved, state } = variant.compiled;
   const usualEdgeOf = ({ edge }: ResolvedEdge): number => before.compiled.model.edgeIds.indexOf(edge.id);
-  const isDown = ({ target }: ResolvedEdge): boolean => state.down.has(target.node.id);
-  const failures = resolved.edges.filter(
-    (edge) => isDown(edge) && !before.compiled.state.down.has(edge.target.node.id),
-  );
+  const isDown = (edge: ResolvedEdge): boolean => isDownIn(variant.compiled, edge);
+  const wasDown = (edge: ResolvedEdge): boolean => {
+    const usual = before.compiled.resolved.edges[usualEdgeOf(edge)];
+    return usual !== undefined && isDownIn(before.compiled, usual);
+  };
+  const failures = resolved.edges.filter((edge) => isDown(edge) && !wasDown(edge));
   return failures.flatMap((edge): Detections => {
     const { source, target, copyGroup } = edge;
     const ms = detectionMsOver(edge);
@@ -77,6 +81,11 @@ export function undetectedCopies(before: PreparedAnalysis, variant: Variant): De
     });
     return errorRates.length === 0 ? [] : [[target.node.id, ms, Math.max(...errorRates) / lost, edge.edge.id]];
   });
+}
+
+/** Whether an edge's target is down, or a dependency that its health check covers. */
+function isDownIn({ resolved, state }: CompiledDesign, edge: ResolvedEdge): boolean {
+  return [edge, ...checkedDependencies(resolved, edge)].some(({ target }) => state.down.has(target.node.id));
 }
 
 function countInstances(edges: readonly ResolvedEdge[]): number {
