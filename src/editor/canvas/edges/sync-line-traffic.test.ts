@@ -79,7 +79,11 @@ test("a line has no traffic width if a what-if answer stops either end", () => {
     { node: "api", role: "cause", label: "Down", state: "down", utilization: null },
     { node: "audit", role: null, label: "", utilization: 0 },
   ] as const;
-  ui.set(blastRadiusSlice, { title: "", nodes: new Map(marks.map((mark) => [mark.node, mark])), cutEdges: new Set() });
+  ui.set(blastRadiusSlice, {
+    title: "",
+    nodes: new Map(marks.map((mark) => [mark.node, mark])),
+    cutEdges: new Set<string>(),
+  });
   expect(Object.keys(byTarget(ui.get(lineWidthsSlice))).sort()).toEqual(["api", "portal", "reports"]);
 });
 
