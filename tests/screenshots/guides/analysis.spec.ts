@@ -37,7 +37,7 @@ test(guide, async ({ page }) => {
     await journeys.getByRole("radio", { name: "Average" }).click();
     await expect(journeys).not.toContainText("Mean of the slowest 1%");
     await expect(journeys).toContainText(stripeIsSlowest);
-    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Deselect journey" }).click();
   });
 
   await test.step("fix an overload", async () => {

@@ -56,10 +56,11 @@ test(guide, async ({ page, context }) => {
 
   await test.step("ask about an outage", async () => {
     await failDatabase(page);
-    await expect(panel).toContainText("takes 1 min to fail over");
+    await expect(panel).toContainText("during the 1 min failover");
+    await expect(panel).toContainText(quoted("96,000"));
     await panel.getByRole("button", { name: "What fails: Orders Postgres" }).click();
     const rows = panel.getByRole("grid", { name: "Impact of each outage" }).getByRole("row");
-    await expect(rows).toContainText([/Orders Postgres/, /Order queue.*Writes/]);
+    await expect(rows).toContainText([/Orders Postgres/, /Order queue.*6\.3% fail/]);
     await rows.getByRole("gridcell", { name: "Order queue" }).click();
     await expect(panel.getByRole("button", { name: "What fails: Order queue" })).toBeVisible();
   });
@@ -81,6 +82,8 @@ test(guide, async ({ page, context }) => {
     await panel.getByRole("button", { name: quoted("Move Orders Postgres to 32 vCPUs") }).click();
     await panel.getByRole("button", { name: "Apply up to here" }).click();
     await expect(componentNode(page, "Orders Postgres pooler")).toBeVisible();
+    await panel.getByRole("button", { name: /^Close/ }).click();
+    await expect(page.getByRole("textbox", { name: "Load", exact: true })).toHaveValue("68,800");
     await page.getByRole("button", { name: "Reset load" }).click();
     await expect(page.getByRole("textbox", { name: "Load", exact: true })).toHaveValue("1,600");
   });
