@@ -62,7 +62,7 @@ test("no option but the stall describes a journey whose background work stalls",
 
 test("a solo failure that the design survives counts at once", () => {
   const { events } = appendSteps(links.recording, ...throwCurveballEvents(links.eventOf("cache-down"), roundOf([])));
-  expect([...roundOf(events).curveballs.values()].map(formatRecovery)).toEqual(["handled without changes"]);
+  expect([...roundOf(events).curveballs.values()].map(formatRecovery)).toEqual(["already handled by the diagram"]);
 });
 
 test("an overloaded coordinator gets no advice to scale out", async () => {
@@ -141,4 +141,16 @@ test("a hint queues a charge only if the reference design does", async () => {
   const queued = await hintFor("order-saga", "Shoppers", "bank-down");
   expect(queued).toMatch(/^Queue the work for Stripe\./);
   expect(queued?.split(". ")).toHaveLength(4);
+});
+
+test("a worker that scales behind a slow provider shows its new count, instead of a utilization", async () => {
+  const { request, eventOf } = await prepare(
+    "ticket-booking",
+    `Fans -> API gateway -> Booking service -> Bookings DB
+    Booking service ~> Payment queue -> Payment worker (worker, x60, concurrency: 4) -> Stripe, Bookings DB`,
+  );
+  const mark = recoveryOf(request, eventOf("slow-providers")).marks?.findLast(({ node }) => node === "payment-worker");
+  // 200 payments/s for 5 s each keep 1,000 threads busy, at 4 per instance.
+  expect(Number(mark?.label.replace("Scales to ×", ""))).toBeGreaterThan(250);
+  expect(mark?.utilization).toBeNull();
 });

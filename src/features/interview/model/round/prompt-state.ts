@@ -114,10 +114,10 @@ export const findActiveCurveball = ({ curveballs }: PromptState): ThrownCurvebal
 export const hasPassCriteria = ({ journey, expects }: Curveball): boolean =>
   journey !== undefined || expects.length > 0;
 
-/** Examples: "handled without changes", "diagram fixed in 3 min 40 s", "not fixed". */
+/** Examples: "already handled by the diagram", "diagram fixed in 3 min 40 s", "not fixed". */
 export function formatRecovery({ atMs, recoveredAtMs }: ThrownCurveball): string {
   if (recoveredAtMs === null) return "not fixed";
-  if (recoveredAtMs === atMs) return "handled without changes";
+  if (recoveredAtMs === atMs) return "already handled by the diagram";
   const seconds = Math.max(1, Math.round((recoveredAtMs - atMs) / 1000));
   const segments = [seconds >= 60 && `${Math.floor(seconds / 60)} min`, seconds % 60 > 0 && `${seconds % 60} s`];
   return `diagram fixed in ${joinNonEmpty(segments, " ")}`;

@@ -7,7 +7,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
-import { formatUtilization } from "#src/core/util/format.ts";
+import { formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { type Impact, impacts } from "../../questions/curveball-schema.ts";
 import type { Question } from "../../questions/question.ts";
 import type { TargetedCurveball } from "../../round/prompt-state.ts";
@@ -122,15 +122,21 @@ function mark(node: string, label: string, role: AnswerMark["role"], utilization
 }
 
 /** A later mark replaces an earlier one. */
-function markConsequence({ design, effects, consequence }: SolvedFailure): readonly AnswerMark[] {
+function markConsequence({ analyzed, design, effects, consequence }: SolvedFailure): readonly AnswerMark[] {
   const { moreLoaded, saturated, backlogs, fallbacks } = consequence;
   const markLoad = (node: string, utilization: number, role: AnswerMark["role"]): AnswerMark =>
     mark(node, `${formatUtilization(utilization)} util`, role, utilization);
+  const countIn = ({ nodes }: Design, id: string): number => Number(nodes.get(id)?.settings?.["instances"]);
+  // The card shows the drawn count, so the utilization of the scaled component would contradict it.
+  const markGrowth = (node: string, utilization: number): AnswerMark =>
+    scalesByItself(analyzed, node) && countIn(design, node) > countIn(analyzed.design, node)
+      ? mark(node, `Scales to ×${formatCount(countIn(design, node))}`, "changed")
+      : markLoad(node, utilization, null);
   return [
     // A component without a mark would keep showing its normal load.
     ...moreLoaded
       .filter(({ node }) => !effects.some(({ target }) => target === ownerId(node)))
-      .map(({ node, utilizationAfter }) => markLoad(node, utilizationAfter, null)),
+      .map(({ node, utilizationAfter }) => markGrowth(node, utilizationAfter)),
     ...effects.flatMap((effect) => clientsOf(design, effect)).map((id) => mark(id, "More traffic", "changed")),
     ...fallbacks.map(({ node }) => mark(node, "Fallback", "changed")),
     ...backlogs
