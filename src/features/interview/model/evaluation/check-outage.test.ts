@@ -60,3 +60,17 @@ test("a journey doesn't survive an outage that overloads the remaining instances
     found: expect.stringMatching(/^If one instance of API fails.* are slow$/),
   });
 });
+
+test("a partly failed journey's miss starts with the journeys that the outage takes down", async () => {
+  const tickets = await startCurrentRecording("ticket-booking");
+  const { question } = tickets;
+  const spec = specOf(tickets);
+  const text = `Fans -> API gateway -> Seat map service, Booking service
+    Seat map service -> Seat cache, Bookings DB; Booking service -> Bookings DB, Stripe`;
+  const analyzed = required(analyzeRequest({ design: drawSketch(text, spec), question, spec }), "analysis");
+  const { found } = checkOutage(
+    { type: "loss", extent: "one", parts: ["own"], journey: "browse", atWorst: "degraded" },
+    analyzed,
+  );
+  expect(found).toMatch(/^If Bookings DB fails, “Hold seats” and “Pay for held seats” are unavailable\. Also, \d+% of/);
+});

@@ -9,6 +9,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isDown } from "#src/core/engine/model/journey-outcome.ts";
 import { findById, indexById, maxBy, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
 import { type AnalyzedDesign, resolveEffect } from "./analyzed-design.ts";
@@ -99,10 +100,15 @@ export function checkOutage(
       ? capitalize(describeJourneyImpact(design, impact))
       : `${name} ${outcome}`;
   const holds = !worst.isMiss;
+  // A partial failure alone would point at the cache that hides the rest, instead of at the outage.
+  const down = holds || worst.verdict === "lost" ? [] : worst.journeys.filter(({ after }) => isDown(after));
+  const others = down.filter(({ id }) => id !== journey).map(({ id }) => quoteJourney(design, id));
+  const lead =
+    others.length === 0 ? "" : `${joinWithAnd(others)} ${others.length > 1 ? "are" : "is"} unavailable. Also, `;
   return {
     holds,
     at: [target, journey],
-    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${result}`,
+    found: `If ${scope === "instance" ? "one instance of " : ""}${nodeName(design, target)} fails, ${lead}${result}`,
     supposed: effects,
     ...(!holds && { cause: `outage ${target}` }),
     ...(!holds && extent === "one" && scope !== "zone" && { advice: adviseRedundancy(analyzed, target) }),

@@ -25,7 +25,7 @@ export const dataPathGuidance: Guidance = guidance(
 );
 
 export const redundancyGuidance: Guidance = guidance(
-  "Pick any one machine and turn it off. Do requests still succeed?",
+  "If one machine fails, what in your diagram takes over its work?",
   "A single point of failure is a component with nothing to take over for it. Stateless services need several instances behind a load balancer, and databases need a failover replica.",
 );
 
