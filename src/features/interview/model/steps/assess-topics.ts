@@ -6,7 +6,7 @@ import { type Recording, specOf } from "../recording/recording.ts";
 import type { Assessment } from "../round/assessment.ts";
 import { type EventOf, eventsOf } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
-import { answerForTopic, topicQuestions } from "../round/topics.ts";
+import { answerForTopic, topicQuestions, topicTitles } from "../round/topics.ts";
 
 const shared = { phase: "ask", area: "problem-navigation", source: "computed", at: [] } as const;
 
@@ -30,7 +30,7 @@ export function assessTopics(recording: Recording, round: Round, isAttempted: bo
       ...shared,
       id: `topic ${topic}`,
       from: "mid",
-      title: `Ask “${topicQuestions[topic]}”`,
+      title: `Ask about ${topicTitles[topic].toLowerCase()}`,
       isMet: asked === undefined ? (isDue ? false : null) : !isLate,
       // A question about another topic is still an attempt to find the scope.
       isSkipped: isSolo && round.inquiries.length === 0,

@@ -4,12 +4,13 @@ import type { Design, Endpoint, Entity, Journey } from "#src/core/design/documen
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { parseEndpoint } from "#src/core/design/text/parse-endpoint.ts";
 import { parseEntity } from "#src/core/design/text/parse-entity.ts";
-import { excluding, findById } from "#src/core/util/collections.ts";
+import { excluding, findById, onlyItem } from "#src/core/util/collections.ts";
 import type { Question } from "../questions/question.ts";
 import { entitiesOf, mayMean } from "../questions/question-entities.ts";
 import type { Check } from "../round/assessment.ts";
 import { quoteNames } from "./features.ts";
 import { clearBest, journeyScore } from "./match-journey.ts";
+import { stemsOf } from "./match-topics.ts";
 import { noteLines } from "./scope-notes.ts";
 
 /** Returns the entities in the notes, after those that were added in the inspector or an earlier release's form. */
@@ -55,28 +56,41 @@ export function checkKeys(design: Design): Check | null {
   const keyless = entities.filter(({ key }) => !key).map(entityName);
   if (keyless.length > 0)
     return { isMet: null, evidence: `Decide which key you use to look up ${formatNameList(keyless)}.`, advice };
-  const keys = entities.map((entity) => `${entityName(entity)} by ${entity.key}`);
-  return { isMet: true, evidence: `You look up ${formatNameList(keys)}.`, advice };
+  const keys = entities.map((entity) => `${entityName(entity)} (${entity.key})`);
+  return { isMet: true, evidence: `Each entity has a key: ${formatNameList(keys)}.`, advice };
 }
 
 const writePath =
   /\/(?:create|add|send|update|delete|remove|cancel|submit|set|save|shorten|reserve)(?:[A-Z_-]\w+)?(?:\?|$)/;
 
+/** In "/posts/{id}/likes?cursor=", the last literal segment names the resource. */
+const resourceOf = (path: string): string => path.replace(/[?(].*|\/[{:<][^/]*/g, "").replace(/.*\//, "");
+
+/** Returns true if the question gives the journey this resource: in its model API, or as an entity that it writes. */
+function ownsResource({ id }: Journey, { method, path = "" }: Endpoint, question: Question): boolean {
+  const isGet = method === "GET";
+  const modeled = (question.answer?.api ?? []).filter(
+    (each) => each.journey === id && (each.method === "GET") === isGet,
+  );
+  const written = isGet ? [] : entitiesOf(question).filter(({ writtenBy }) => writtenBy?.includes(id));
+  const names = [...modeled.map((each) => resourceOf(each.path)), ...written.map(({ name }) => name)];
+  const stems = stemsOf(resourceOf(path)).join();
+  return stems !== "" && names.some((name) => stemsOf(name).join() === stems);
+}
+
 /** A POST can also read, as a search does, so its method only favors the journeys that write. */
 function journeyOf(endpoint: Endpoint, journeys: readonly Journey[], question: Question): Journey | undefined {
   const { method, path = "", summary = "", journey: linked } = endpoint;
   if (linked !== undefined) return findById(journeys, linked);
-  // In "/posts/{id}/likes?cursor=", the last literal segment names the resource.
-  const resource = path.replace(/[?(].*|\/[{:<][^/]*/g, "").replace(/.*\//, "");
   const isRead = method === "GET" && !writePath.test(path);
-  return clearBest(
-    journeys.filter(({ operation }) => !isRead || operation !== "write"),
-    (journey) => {
-      const score =
-        4 * journeyScore(resource, journey, question) + journeyScore(`${path} ${summary}`, journey, question);
-      return journey.operation === "write" && method !== "RPC" ? 2 * score : score;
-    },
-  );
+  const eligible = journeys.filter(({ operation }) => !isRead || operation !== "write");
+  const owner = onlyItem(eligible.filter((journey) => ownsResource(journey, endpoint, question)));
+  if (owner !== undefined) return owner;
+  return clearBest(eligible, (journey) => {
+    const score =
+      4 * journeyScore(resourceOf(path), journey, question) + journeyScore(`${path} ${summary}`, journey, question);
+    return journey.operation === "write" && method !== "RPC" ? 2 * score : score;
+  });
 }
 
 /** Words can mislead, so an endpoint is missing only if every line is understood and each has its own journey. */
@@ -90,14 +104,14 @@ export function checkEndpoints(design: Design, spec: Design, question: Question)
   if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice };
   return count + missing.length === journeys.length
     ? { isMet: false, evidence: `Your API has no endpoint for ${quoteNames(spec, missing)}.`, advice }
-    : { isMet: null, evidence: describeUnreadApi(missing, question), advice };
+    : { isMet: null, evidence: describeUnreadApi(spec, missing, question), advice };
 }
 
-function describeUnreadApi(unmatched: readonly Journey[], { answer }: Question): string {
-  const lead = "I can't match all of your API to the journeys, so it's not assessed.";
+function describeUnreadApi(spec: Design, unmatched: readonly Journey[], { answer }: Question): string {
+  const lead = `I can't tell which endpoint serves ${quoteNames(spec, unmatched)}, so your API isn't assessed.`;
   const endpoints = (answer?.api ?? []).filter(({ journey }) => findById(unmatched, journey));
   const names = endpoints.map(({ method, path }) => `${method} ${path}`);
-  return names.length === 0 ? lead : `${lead} Compare it with the model API: ${names.join(", ")}.`;
+  return names.length === 0 ? lead : `${lead} The model answer uses ${names.join(", ")}.`;
 }
 
 /** A write journey can include a GET, such as polling a job's status, as long as another endpoint makes the write. */

@@ -111,6 +111,15 @@ test("an unreadable estimate is not assessed, and the blank ones are still skipp
   ]);
 });
 
+test.each([
+  ["ticket-booking", "GET /shows/:id/seats\nPOST /holds\nPOST /bookings"],
+  ["photo-sharing", "POST /photos\nGET /users/{id}/photos\nGET /media/{key}"],
+])("matches the REST resources of %s to its journeys", async (id, api) => {
+  const bare = await startCurrentRecording(id);
+  const question = (await fetchQuestion(id)) ?? bare.question;
+  expect(result(write(`API\n${api}`, { ...bare, question }), "api journeys")).toBe(true);
+});
+
 test("shows the model API if it can't read the candidate's", async () => {
   const bare = await startCurrentRecording("collaborative-editor");
   const question = (await fetchQuestion("collaborative-editor")) ?? bare.question;
