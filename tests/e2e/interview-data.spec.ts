@@ -1,4 +1,5 @@
 import { expectAccessible } from "./support/accessibility.ts";
+import { componentNode } from "./support/editor.ts";
 import {
   button,
   confirmRoutes,
@@ -30,4 +31,21 @@ test("a candidate says where an entity lives, and corrects it in the review", as
   await page.getByLabel("Where do the links live?").selectOption({ label: "Cassandra" });
   await pressButton(page, "Save and score again");
   await expect(steps).not.toContainText("Redis", { timeout: 60_000 });
+});
+
+test("a candidate corrects a guessed route by tracing it", async ({ page }) => {
+  test.setTimeout(120_000);
+  await startInterview(page);
+  await pressButton(page, "Start designing");
+  await quickAdd(page, "Browsers -> load balancer -> api -> redis, cassandra");
+  const route = conversation(page).getByRole("list", { name: "Routes" }).getByRole("button", { name: /Read:/ });
+  await expect(route).toContainText("Redis");
+  await route.click();
+  await pressButton(page, "Trace this route");
+  await expect(region(page, "Trace path")).toBeVisible();
+  await componentNode(page, "API").click();
+  await componentNode(page, "Cassandra").click();
+  await pressButton(region(page, "Trace path"), "Done");
+  await expect(route).toContainText("Cassandra");
+  await expect(route).not.toContainText("Redis");
 });

@@ -52,7 +52,7 @@ export function CanvasBars(): JSX.Element | null {
   const marks = useUi(blastRadiusSlice, (blast) => (blast?.title ? blast : null));
   const entityId = useUi(selectedEntitySlice);
   const entity = useSession(({ design }) => design.entities.get(entityId ?? ""));
-  if (isPresenting || !(hasProposals || hasViews || journeyId || entity || marks || numbering)) return null;
+  if (isPresenting || !(hasProposals || hasViews || journeyId || entity || marks || numbering || trace)) return null;
   return (
     <div className={styles["strip"]} data-over-drawing="">
       <Suspense fallback={<div className={styles["tabsSpace"]} />}>

@@ -3,10 +3,11 @@ import { journeyLabel, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { startTracing } from "#src/editor/shared/journeys/trace-state.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDesign, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
 import type { PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { HandledByField } from "./handled-by-field.tsx";
 import styles from "./route-list.module.css";
@@ -33,10 +34,9 @@ export function RouteList({ paths }: { readonly paths: readonly PathState[] }): 
             {isOpen && (
               <div>
                 <HandledByField journeyId={journey} />
-                <p>
-                  To add or remove a connection, point to it and click when its tooltip appears, or select it and press{" "}
-                  <Kbd keys="J" />.
-                </p>
+                <Button size="small" onClick={() => startTracing(session, journey)}>
+                  Trace this route
+                </Button>
               </div>
             )}
           </li>
