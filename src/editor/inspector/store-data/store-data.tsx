@@ -88,7 +88,7 @@ export function StoreData(props: NodeProps): JSX.Element | null {
   );
   return (
     <section ref={section} className={styles["data"]} aria-label="Data">
-      <InspectorSection title="Holds" action={isReadOnly ? null : actions}>
+      <InspectorSection title="Stored data" action={isReadOnly ? null : actions}>
         {isAdding && !isReadOnly && (
           <AddField {...entityAddField} onAdd={(text) => addEntity(session, text, node.id)} />
         )}
