@@ -66,3 +66,6 @@ export function describeSelfAssessment({ points, isExplained, missed }: SelfAsse
   const made = points.length - missed.length;
   return `By your own check, you made ${made} of ${points.length} points. Your review lists what you missed.`;
 }
+
+/** A checklist addresses the candidate, so a missed point would read as something that they did. */
+export const formatMissedPoint = (point: string): string => point.replace(/^You /, "A strong answer ");

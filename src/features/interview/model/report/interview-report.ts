@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, DesignNode, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { ascending, idsOf, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
+import { ascending, idsOf, joinNonEmpty, keyBy, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
@@ -27,7 +27,7 @@ import { type AnalyzedDesign, analyzeForEvaluation } from "../evaluation/analyze
 import { confirmationsOf, repairsOf } from "../evaluation/confirmations.ts";
 import { analyzeDuring } from "../evaluation/evaluate-recovery.ts";
 import { describeResizing } from "../evaluation/failures/describe-resizing.ts";
-import { hasAssumedCount, hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
+import { hasAssumedCapacity, hasAssumedCount, hasAssumedStandby } from "../evaluation/sketch/assume-settings.ts";
 import { listNotes } from "../recording/list-notes.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay } from "../recording/replay.ts";
@@ -102,8 +102,7 @@ export function buildInterviewReport({
       heading(2, "Final design"),
       ...text(analysis.headline),
       ...text(final === null ? "" : describeResizing(final, final.design.nodes.keys())),
-      ...text(final === null ? "" : describeStandbys(final.design)),
-      ...text(final === null ? "" : describeAssumedCounts(final.design)),
+      ...text(final === null ? "" : describeAssumptions(final)),
       ...text(describeRequirementChanges(round)),
       { type: "pictures", items: [render(endMs, "Final design")] },
       ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
@@ -117,14 +116,23 @@ export function buildInterviewReport({
   };
 }
 
-function describeStandbys(design: Design): string {
-  const names = nodeNames(design, idsOf([...design.nodes.values()].filter(hasAssumedStandby)));
-  return names.length === 0 ? "" : `The analysis assumes a standby for ${joinWithAnd(names)}.`;
-}
-
-function describeAssumedCounts(design: Design): string {
-  const names = nodeNames(design, idsOf([...design.nodes.values()].filter(hasAssumedCount)));
-  return names.length === 0 ? "" : `The analysis assumes the instance count of ${joinWithAnd(names)}.`;
+/** Lists the values that the diagram's metrics rest on, and that the candidate didn't draw. */
+function describeAssumptions({ design, sketch }: AnalyzedDesign): string {
+  const idsWith = (test: (node: DesignNode) => boolean) => idsOf([...design.nodes.values()].filter(test));
+  const isBatched = (edge: DesignEdge | undefined): boolean => edge?.settings?.["batch"] !== undefined;
+  const batched = [...design.edges.values()].filter(
+    (edge) => sketch !== null && isBatched(edge) && !isBatched(sketch.drawn.edges.get(edge.id)),
+  );
+  const subjects = {
+    "a standby for": idsWith(hasAssumedStandby),
+    "the instance count of": idsWith(hasAssumedCount),
+    "the capacity of": idsWith(hasAssumedCapacity),
+    "batched writes from": unique(batched.map(({ source }) => source)),
+  };
+  return Object.entries(subjects)
+    .filter(([, ids]) => ids.length > 0)
+    .map(([subject, ids]) => `The analysis assumes ${subject} ${joinWithAnd(nodeNames(design, ids))}.`)
+    .join(" ");
 }
 
 const svgOptions = { theme: "page", withSource: false, isExpanded: true } as const;

@@ -6,6 +6,7 @@ import { capitalize } from "#src/core/util/format.ts";
 import { type Blocks, lead, list, paragraphs, strong, table, text, titled } from "#src/io/report/document.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";
 import { transcriptOf, verdictLabels } from "../conversation/transcript.ts";
+import { formatMissedPoint } from "../deep-dives/self-assessment.ts";
 import type { Question } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { areaTitles, formatScores, formatTally } from "../rubric/areas.ts";
@@ -19,7 +20,7 @@ const formatResult = (isMet: boolean | null): string => (isMet === null ? "Not a
 export function summaryBlocks(summary: InterviewSummary): Blocks {
   const { areas, basis, givenLevels, feedback, nextSteps, missedPoints } = summary;
   const missedRows = missedPoints.flatMap(({ title, points }) =>
-    points.map((point) => [strong(`${title}:`), ` You missed “${point}”`]),
+    points.map((point) => [strong(`${title}:`), ` ${formatMissedPoint(point)}`]),
   );
   return [
     lead("verdict", formatScores(areas)),

@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { type ReactElement, type ReactNode, useMemo, useState } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
-import type { MissedPoints } from "#src/features/interview/model/deep-dives/self-assessment.ts";
+import { formatMissedPoint, type MissedPoints } from "#src/features/interview/model/deep-dives/self-assessment.ts";
 import { countConfirmations } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { NextStep } from "#src/features/interview/model/rubric/next-steps.ts";
@@ -60,7 +60,7 @@ function MissedPointList({ topics }: { readonly topics: readonly MissedPoints[] 
           <ul>
             {points.map((point) => (
               <li key={point}>
-                <X role="img" aria-label="Missed:" /> {point}
+                <X role="img" aria-label="Missed:" /> {formatMissedPoint(point)}
               </li>
             ))}
           </ul>

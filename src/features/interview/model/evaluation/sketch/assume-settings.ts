@@ -61,6 +61,8 @@ export const hasAssumedStandby = (node: DesignNode | undefined): boolean => node
 
 export const hasAssumedCount = (node: DesignNode): boolean => node.guessed?.["instances"] === assumedRule;
 
+export const hasAssumedCapacity = (node: DesignNode): boolean => node.guessed?.["capacityPerSecond"] === assumedRule;
+
 /** Sets each value that the component's type accepts and that the candidate didn't set. */
 export function withAssumed(node: DesignNode, values: Settings): DesignNode {
   const typed = userSettings(node);
