@@ -107,3 +107,13 @@ describe("inference during edits", () => {
     expect(calls).toEqual([{ a: 1 }, { b: 1 }, { c: 1 }]);
   });
 });
+
+it.each([
+  ["api -> model: fallback to rules; api -> rules", []],
+  ["api -> model; api -> rules engine: fallback to rules", ["rules-engine"]],
+  ["api -> redis; api -> postgres: fallback to disk", ["postgresql"]],
+])("guesses a fallback in %j only if the label doesn't name another target", (text, targets) => {
+  const { edges } = sketchFrom(`users 100/s -> ${text}`);
+  const fallbacks = [...edges.values()].filter(({ settings }) => settings?.["condition"] === "fallback");
+  expect(fallbacks.map(({ target }) => target)).toEqual(targets);
+});

@@ -54,9 +54,18 @@ export function guessFromLabels({ edges }: Sketch): void {
     if (hasAny(label, watching) && isCoordinator(target)) guess(edge, "mode", "asynchronous", "label");
     const isOnMiss = label.has("miss") && followsCache(edge);
     if (isOnMiss) guess(edge, "condition", "miss", "label");
-    if (hasAny(label, fallback) && source.outgoing.length > 1) guess(edge, "condition", "fallback", "label");
+    if (isLabeledFallback(edge)) guess(edge, "condition", "fallback", "label");
     guessAmounts(edge, withoutNegations(edge.record.name ?? "").toLowerCase(), isOnMiss);
   }
+}
+
+/** On the call to a model, "fallback to rules" describes the caller's other call. */
+function isLabeledFallback({ label, source, target }: SketchEdge): boolean {
+  if (!hasAny(label, fallback) || source.outgoing.length < 2) return false;
+  const words = [...label];
+  const start = words.findIndex((word, index) => fallback.has(word) && words[index + 1] === "to");
+  const named = new Set(start < 0 ? [] : words.slice(start + 2));
+  return hasAny(target.name, named) || !source.outgoing.some((other) => hasAny(other.target.name, named));
 }
 
 const batchSize = new RegExp(
