@@ -6,7 +6,7 @@ import { withoutNegations } from "#src/core/util/negations.ts";
 import type { Cursor } from "./cursor.ts";
 import { callFields, exactItem } from "./declarations/exact-items.ts";
 import { readFact } from "./declarations/record-facts.ts";
-import type { Amounts, ArrowMeaning, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { Amounts, CallOptions, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";
 import { findInLabel, isOnlyFact, warnAboutAbsorbed } from "./phrases/absorbed-facts.ts";
 import { extractOptions, findNegatedOptions, parseCallOptions, splitLeadingOptions } from "./phrases/call-options.ts";
 import { rateLimit } from "./phrases/call-phrases.ts";
@@ -32,8 +32,6 @@ export interface ParsedLabel {
 export interface LabelContext extends RemarkContext {
   /** The bracket that ends the enclosing list, if any. */
   readonly listEnd: string | undefined;
-  /** The meaning of the arrow before the component, or null if there's none. */
-  readonly arrow: ArrowMeaning | null;
 }
 
 interface LabelLocation {
