@@ -10,6 +10,7 @@ import { setCellRate } from "#src/analysis/editing/rates/set-cell-rate.ts";
 import { connectionRatesOf } from "#src/analysis/paths/connection-rates.ts";
 import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
+import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
@@ -78,6 +79,15 @@ describe("a connection's rate", () => {
     const design = sketchFrom(text);
     for (const [id, rate] of Object.entries(rates)) expect(rateOf(design, id), id).toBe(rate);
     expect(rateWarnings(design)).toEqual([]);
+  });
+
+  test.each([
+    ["a: 50%, b: 30%, c: 600/s", [/A is set to 50%, but gets 25%, because .*C is set to 600/]],
+    ["a: 50%, b: 30%, c: 200/s", []],
+    ["a: weight 5, b: weight 3, c: 600/s", []],
+  ])("warns only if it rescales a percentage in %j", (targets, patterns) => {
+    const messages = rateWarnings(sketchFrom(`users 1k/s -> lb -> ${targets}`)).map(({ message }) => message);
+    expect(messages).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
   });
 
   test("replaces a percentage, and the other way around", () => {
@@ -257,4 +267,16 @@ test.each([
   [`${shop}\nshoppers writes 40/s to orders db`, "has no effect"],
 ])("warns about the rate in %j", (text, message) => {
   expect(rateWarnings(sketchFrom(text))).toMatchObject([{ message: expect.stringContaining(message) }]);
+});
+
+test("a client keeps its rate in the text while a new journey has none", () => {
+  const added = edit(typed("users 2000/s -> api -> db"), addSimilarJourney, {
+    id: "buy",
+    source: "users",
+    name: "Buy",
+  });
+  const { text } = showText(added);
+  expect(text).toBe("users 2000/s -> api -> db\n\njourney Buy: from users, writes, 0/s");
+  const rated = typed(text.replace(", 0/s", ", 50/s"), added);
+  expect([rated.journeys.get("buy")?.ratePerSecond, rateOf(rated, "users-to-api")]).toEqual([50, 2050]);
 });
