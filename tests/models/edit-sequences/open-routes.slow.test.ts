@@ -163,6 +163,17 @@ gateway -> a: calls: {"Look": 1}; gateway -> b: calls: {"Look": 1}; gateway -> c
   expect(editor.rates("a", "b", "c")).toEqual([50, 50, 0]);
 });
 
+test("Reset restores the targets that a journey's 100% removed", () => {
+  const editor = open("app reads 90/s -> gateway -> menu (service), cart (service), stock (service)");
+  const [journeyId = ""] = editor.session.getDesign().journeys.keys();
+  const before = editor.rates("menu", "cart", "stock");
+  expect(before).toEqual([30, 30, 30]);
+  editor.setCall(journeyId, "gateway", "cart", { fraction: 1 });
+  expect(editor.rates("menu", "cart", "stock")).toEqual([0, 90, 0]);
+  editor.setCall(journeyId, "gateway", "cart", undefined);
+  expect(editor.rates("menu", "cart", "stock")).toEqual(before);
+});
+
 describe("a traced call to a set", () => {
   function traceOrders(editor: ReturnType<typeof open>, ...targets: string[]) {
     for (const id of ["buy", "look"]) editor.trace(id, ["orders", ...targets]);

@@ -110,10 +110,10 @@ function setCount(design: Design, at: JourneyCall, count: number): CommandResult
   const target = targets.find((each) => each.edge.id === edge.id);
   const others = target === undefined ? [] : excluding(targets, [target]);
   const rivals = list.calls.filter((call) => call.path === own?.path && others.some((to) => to.edge.id === call.edge));
-  const hasCopy = others.some(({ copyGroup }) => copyGroup === target?.copyGroup);
+  const copyIds = others.flatMap((other) => (other.copyGroup === target?.copyGroup ? other.edge.id : []));
   // Unlike a router, a queue can deliver only some of its messages.
   const takesAll = rivals.length === 0 && target?.source.kind.role !== "broker";
-  const cannotHold = count === 0 ? hasCopy : count < 1 && takesAll;
+  const cannotHold = count === 0 ? copyIds.length > 0 : count < 1 && takesAll;
   if (target !== undefined && cannotHold) {
     const reason = count === 0 ? "has copies that share" : "is the only target of";
     const cause = `${nodeName(design, edge.target)} ${reason} ${journeyPhrase(design, journeyId)}`;
@@ -126,7 +126,9 @@ function setCount(design: Design, at: JourneyCall, count: number): CommandResult
     if (call.edge !== edge.id) return call;
     return count === 0 ? [] : withCount(design, at, call, count);
   });
-  return storeList(design, at, { calls, skips: count === 0 ? [...list.skips, edge.id] : list.skips });
+  // The targets that 100% leaves nothing for are skipped too, so that a reset can restore them. Copies still share.
+  const dropped = count === 0 ? [edge.id] : excluding(edgeIdsOf(rivals), [...edgeIdsOf(calls), ...copyIds]);
+  return storeList(design, at, { calls, skips: [...list.skips, ...dropped] });
 }
 
 /** A router's other targets get what a percentage leaves. If all have a share, they keep their proportions. */
@@ -183,11 +185,16 @@ const resetListedCall: Command<JourneyCall> = (design, at) => {
   if (!isSkipped && !isForced && !list.calls.some((call) => isOwn(call) && call.overrides)) return succeed(design);
   const additional = additionalEdgeIds(design, edge.source);
   const isTarget = (id: string): boolean => !additional.includes(id);
-  const skips = excluding(list.skips, [edge.id]);
   // An amount can add a call that the connection's calls by journey leave out.
   const counts = userSettings(edge)["calls"];
   const hasOtherCall = list.calls.some((call) => !isOwn(call) && isTarget(call.edge));
-  const isAdded = isPlainRecord(counts) && !ownField(counts, journeyId) && (hasOtherCall || !isTarget(edge.id));
+  // A target that has all of the requests can give up its share only to the skipped ones.
+  const hasAll =
+    isTarget(edge.id) && !hasOtherCall && list.calls.some((call) => isOwn(call) && (call.calls ?? 1) === 1);
+  const restored = hasAll ? list.skips.filter(isTarget) : list.skips.filter((id) => id === edge.id);
+  const skips = excluding(list.skips, restored);
+  const keepsTarget = hasOtherCall || (hasAll && restored.length > 0);
+  const isAdded = isPlainRecord(counts) && !ownField(counts, journeyId) && (keepsTarget || !isTarget(edge.id));
   const kept = isAdded ? list.calls.filter((call) => !isOwn(call)) : list.calls;
   const calls = kept.map((call): RouteCall => {
     if (isOwn(call)) return isForced ? { edge: edge.id, joined: true } : { ...call, overrides: [] };
@@ -196,7 +203,7 @@ const resetListedCall: Command<JourneyCall> = (design, at) => {
     return isShare ? { ...call, overrides: excluding(call.overrides ?? [], ["calls"]) } : call;
   });
   // A router's target never joins a list by itself.
-  if (isSkipped) calls.push({ edge: edge.id, ...(!isTarget(edge.id) && { joined: true }) });
+  for (const id of restored) calls.push({ edge: id, ...(!isTarget(id) && { joined: true }) });
   const isDerived = (call: RouteCall): boolean =>
     call.joined ?? (!call.overrides?.length && !call.label && (isOwn(call) || isTarget(call.edge)));
   const unlisted = setRouteCalls(design, { journeyId, callerId: edge.source, calls: null });
