@@ -4,6 +4,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test } from "vitest";
 import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -30,6 +31,15 @@ test("a typed rate is set, the guesses share the rest, and too much offers a new
   expect(await screen.findByText(/but their total is set to 1,000/)).toBeVisible();
   await pressUndo();
   await waitFor(() => expect(callRate("Users", "Gateway")).toBeCloseTo(1000));
+});
+
+test("the columns name their load if the slider isn't at the peak", async () => {
+  await renderEditor(shop);
+  const table = within(await find("table", "Traffic from Users"));
+  const titles = () => table.getAllByRole("columnheader").map(({ textContent }) => textContent);
+  expect(titles().slice(1)).toEqual(["Reads/s", "Writes/s", "Slowest p99"]);
+  await enter("Load", "2x");
+  expect(titles().slice(1)).toEqual(["Reads/s at peak", "Writes/s at peak", "Slowest p99 at 2× peak"]);
 });
 
 test("clearing a cell returns to the total, and Escape discards invalid text", async () => {
@@ -139,9 +149,10 @@ test("a page loses its call to a deleted service", async () => {
   await waitFor(() => expect(callRate("App", "Gateway")).toBeCloseTo(20));
 });
 
-test("says why a service's row has no p99 during a simulation", async () => {
+test("a service's row shows a dash for its p99 during a simulation", async () => {
   const { session } = await renderEditor(shop);
   const ui = uiStore(session);
   act(() => ui.set(playbackSlice, { ...ui.get(playbackSlice), run: 1 }));
-  expect(screen.getByText(/A simulation has no p99 per service/)).toBeVisible();
+  const row = within(screen.getByRole("row", { name: /^Order service/ }));
+  expect(row.getAllByRole("cell").at(-1)).toHaveTextContent(NO_VALUE);
 });

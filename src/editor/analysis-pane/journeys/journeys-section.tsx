@@ -10,12 +10,11 @@ import {
 } from "#src/analysis/paths/traffic-table.ts";
 import { namesIn, unusedName } from "#src/core/design/names.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
-import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
+import { formatNumber } from "#src/core/util/format.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
 import { addJourneyFrom, findClient, findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
-import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useDesign, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
@@ -28,8 +27,6 @@ const maxLines = 6;
 
 const rateOf = ({ cells }: TrafficLine): number => sumBy(Object.values(cells), (cell) => cell.ratePerSecond);
 const idsIn = ({ cells }: TrafficLine): readonly string[] => Object.values(cells).flatMap(({ id }) => id ?? []);
-const isPartOfJourney = ({ cells }: TrafficLine): boolean =>
-  Object.values(cells).some(({ id, journey }) => id !== null && journey === null);
 
 /** Shows and edits the design's traffic. It doesn't need a report, so it works with hidden metrics. */
 export function JourneysSection(): ReactElement {
@@ -93,7 +90,7 @@ export function JourneysSection(): ReactElement {
       {shown.length < lines.length ? (
         <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(lines.length)} rows</PaneLink>
       ) : null}
-      {hasTraffic(design) ? <TableNote clients={clients} /> : <PaneNote>Enter a rate to see metrics.</PaneNote>}
+      {hasTraffic(design) ? null : <PaneNote>Enter a rate to see metrics.</PaneNote>}
     </>
   );
   return (
@@ -116,16 +113,6 @@ export function JourneysSection(): ReactElement {
       </div>
     </PaneSection>
   );
-}
-
-function TableNote({ clients }: { readonly clients: readonly ClientTraffic[] }): ReactElement | null {
-  const isAtPeak = useSession(({ load }) => load === 1);
-  const isSimulating = useIsSimulating();
-  if (isSimulating && clients.some(({ lines }) => lines.some(isPartOfJourney)))
-    return <PaneNote>A simulation has no p99 per service. To measure a row, open it and give it a name.</PaneNote>;
-  if (isAtPeak) return null;
-  const peak = formatRateOf(sumBy(clients, ({ totalPerSecond }) => totalPerSecond));
-  return <PaneNote>Rates are at the peak load of {peak}. Latencies are at the load on the slider.</PaneNote>;
 }
 
 /** The Journeys section of a design without journeys. It asks for a request rate, or first for a client. */

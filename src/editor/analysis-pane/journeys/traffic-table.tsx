@@ -1,6 +1,7 @@
 import { memo, type ReactElement } from "react";
 import { type Operation, operations, type TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -22,6 +23,10 @@ export function TrafficTable({ source, lines, selectedKey, editsSlos = false }: 
   const client = useSession(({ design }) => nodeName(design, source));
   const hasServices = lines.some(({ service }) => service !== null);
   const latencyTitle = hasServices ? "Slowest p99" : "p99";
+  const load = useSession((state) => (editsSlos ? 1 : state.load));
+  // The rates are inputs, so they don't follow the load slider.
+  const rateLoad = load !== 1 && <small> at peak</small>;
+  const latencyLoad = load !== 1 && <small> at {formatMultiple(load)} peak</small>;
   return (
     <table className={styles["table"]} aria-label={`Traffic from ${client}`}>
       <thead>
@@ -30,9 +35,12 @@ export function TrafficTable({ source, lines, selectedKey, editsSlos = false }: 
             From <bdi translate="no">{client}</bdi>
             {hasServices ? " to" : ""}
           </th>
-          <th scope="col">Reads/s</th>
-          <th scope="col">Writes/s</th>
-          <th scope="col">{editsSlos ? "p99 SLO" : latencyTitle}</th>
+          <th scope="col">Reads/s{rateLoad}</th>
+          <th scope="col">Writes/s{rateLoad}</th>
+          <th scope="col">
+            {editsSlos ? "p99 SLO" : latencyTitle}
+            {latencyLoad}
+          </th>
         </tr>
       </thead>
       <tbody>
