@@ -4,10 +4,19 @@ import { withoutCopiedProposals } from "#src/core/design/proposals/copied-propos
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { withoutCommentedProposals } from "#src/io/text-syntax/proposals/commented-proposals.ts";
 
+const storageKeyOf = (session: Session): string => `plimsoll.proposals.${session.getState().designId}`;
+
 /** False if the user has turned off the proposals in Share. */
-export const includesProposalsSlice = defineSlice(() => true);
+export const includesProposalsSlice = defineSlice((session) => readStoredText(storageKeyOf(session)) !== "omitted");
+
+/** The choice outlasts a reload, so that the next link doesn't reveal proposals that the user left out. */
+export function setIncludesProposals(session: Session, includesAll: boolean): void {
+  writeStoredText(storageKeyOf(session), includesAll ? null : "omitted");
+  uiStore(session).set(includesProposalsSlice, includesAll);
+}
 
 /** The open proposal always stays, because it's what the link or export shows. */
 function withSharedProposals(open: Pick<SessionState, "stored" | "proposalId">, includesAll: boolean): Design {

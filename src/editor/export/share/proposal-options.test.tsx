@@ -1,6 +1,7 @@
 // @vitest-environment dom
 import { screen } from "@testing-library/react";
 import { expect, test } from "vitest";
+import { includesProposalsSlice } from "#src/editor/shared/shared-design.ts";
 import { proposedShop } from "#tests/support/design/proposed-shop.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { choose, click } from "#tests/support/dom/user.ts";
@@ -29,4 +30,12 @@ test("a design file has the proposals that Share says it has", async () => {
   await screen.findByText("Includes Do nothing.");
   expect(fileText()).toContain("Do nothing");
   expect(fileText()).not.toMatch(/cache/i);
+});
+
+test("a design that opens again still leaves out its proposals", async () => {
+  const { session } = await renderEditor(proposedShop(), { children: <ProposalOptions tab="file" /> });
+  await click("switch", "Include proposals");
+  expect(includesProposalsSlice.createState(session)).toBe(false);
+  await click("switch", "Include proposals");
+  expect(includesProposalsSlice.createState(session)).toBe(true);
 });

@@ -4,9 +4,9 @@ import { listCopiedProposals } from "#src/core/design/proposals/copied-proposals
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
-import { includesProposalsSlice, useSharedDesign } from "#src/editor/shared/shared-design.ts";
+import { includesProposalsSlice, setIncludesProposals, useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import type { ShareTabId } from "#src/editor/ui-store/pane-slices.ts";
-import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -44,7 +44,7 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
         <SwitchField
           label={openId === null ? "Include proposals" : "Include other proposals"}
           checked={includesAll}
-          onChange={(isOn) => uiStore(session).set(includesProposalsSlice, isOn)}
+          onChange={(isOn) => setIncludesProposals(session, isOn)}
         />
       )}
       <p className={styles["included"]} aria-live="polite">
