@@ -215,3 +215,16 @@ function copyAndPaste(): void {
     document.body.dispatchEvent(event);
   }
 }
+
+test("the view follows a duplicate that lands off-screen", async ({ page }) => {
+  await openEmptyDesign(page);
+  await paletteButton(page, "Service").click();
+  await page.mouse.click(400, 500);
+  await componentNode(page, "Service").focus();
+  const selected = page.locator(".react-flow__node.selected");
+  for (let number = 2; number <= 7; number += 1) {
+    await page.keyboard.press("Control+d");
+    await expect(selected).toContainText(`Service ${number}`);
+  }
+  await expect(selected).toBeInViewport({ ratio: 0.5 });
+});

@@ -52,6 +52,7 @@ import { getPlacementArea } from "./placement/placement-area.ts";
 import { PresentHost } from "./presentation/present-host.tsx";
 import { FlowSurface } from "./react-flow-surface.tsx";
 import { useFlowView } from "./react-flow-viewport.ts";
+import { revealIfOffScreen } from "./reveal-items.ts";
 import { ScreenReaderOutline } from "./screen-reader/screen-reader-outline.tsx";
 import { SelectionBar } from "./selection-bar/selection-bar.tsx";
 import { syncContainerTitles } from "./text/sync-container-titles.ts";
@@ -92,7 +93,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   useEffect(() => syncEdgeLabels(canvas, session), [canvas, session]);
   useEffect(() => syncLineTraffic(canvas, session), [canvas, session]);
   useEffect(() => syncContainerTitles(canvas), [canvas]);
-  useEffect(() => focusDuplicates(session), [session]);
+  useEffect(() => focusDuplicates(session, (ids) => revealIfOffScreen(tools, ids)), [session, tools]);
   const keepsIcons = useDetailLevel(canvas, frame);
   usePublish(
     placementAreaSlice,

@@ -25,8 +25,11 @@ export function focusItem(id: string): void {
   requestAnimationFrame(attempt);
 }
 
-/** Moves keyboard focus from an original to its newly selected duplicate. Returns an unsubscribe function. */
-export function focusDuplicates({ store }: Pick<Session, "store">): () => void {
+/** Reveals a newly selected duplicate, and moves keyboard focus to it. Returns an unsubscribe function. */
+export function focusDuplicates(
+  { store }: Pick<Session, "store">,
+  reveal: (ids: Iterable<string>) => void,
+): () => void {
   let previousDesign = store.getState().diagram;
   return store.subscribe(({ diagram, selectedNodes }, before) => {
     if (selectedNodes === before.selectedNodes) return;
@@ -35,6 +38,7 @@ export function focusDuplicates({ store }: Pick<Session, "store">): () => void {
     previousDesign = diagram;
     if (!isNew) return;
     requestAnimationFrame(() => {
+      reveal(selectedNodes);
       const { activeElement } = document;
       // Don't take focus from a field where the user is naming the new item.
       const isEditing = activeElement instanceof HTMLElement && activeElement.matches("input, textarea");

@@ -1,5 +1,5 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { pointBox } from "#src/core/design/geometry/box.ts";
+import { centerOf, containsPoint, pointBox, zeroPoint } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import { withCardOverhang } from "./fit-area.ts";
@@ -35,6 +35,15 @@ export function fitToItems(tools: CanvasTools, ids: Iterable<string>, options?: 
 export function revealItems(tools: CanvasTools, ids: Iterable<string>): void {
   const box = boundsOfItems(tools, ids);
   if (box !== null) tools.view.revealOrFit(box);
+}
+
+/** Reveals the items only if their center is out of view, so that an item dropped at the edge moves nothing. */
+export function revealIfOffScreen(tools: CanvasTools, ids: Iterable<string>): void {
+  const { view } = tools;
+  const box = boundsOfItems(tools, ids);
+  if (box === null) return;
+  const center = centerOf(toScreenBox(box, view.destination()));
+  if (!containsPoint({ ...view.measureOverlays().frame, ...zeroPoint }, center)) view.revealOrFit(box);
 }
 
 /** Converts a box from canvas units to pixels. */

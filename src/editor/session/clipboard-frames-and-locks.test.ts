@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { itemBoxesOf, itemsInFrame } from "#src/core/design/frame-contents.ts";
+import { overlaps } from "#src/core/design/geometry/box.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { node, openSession } from "#tests/support/editor/session.ts";
 
@@ -18,6 +19,14 @@ function contentsOfFrames(design: Design): readonly (readonly string[])[] {
   const boxes = itemBoxesOf(design, testKinds.isContainer);
   return [...design.annotations.keys()].map((id) => itemsInFrame(design, boxes, id));
 }
+
+it("duplicates a component into free space", () => {
+  const { session, state } = select(["api"], [node("api"), { ...node("db"), position: { x: 0, y: 110 } }]);
+  session.duplicateSelection();
+  const boxes = [...itemBoxesOf(state().design, testKinds.isContainer).values()];
+  expect(boxes.map((box) => boxes.filter((other) => overlaps(box, other)).length)).toEqual([1, 1, 1]);
+  expect(boxes.map(({ x }) => x)).toEqual([0, 0, 0]);
+});
 
 describe("a selected frame", () => {
   const frame: Annotation = { id: "f", type: "frame", position: { x: -40, y: -60 }, size: { width: 400, height: 300 } };

@@ -35,7 +35,7 @@ import {
   canvasItems,
   undeletableItems,
 } from "#src/core/design/queries.ts";
-import { excluding, hasKeys, idsOf, indexById, unique } from "#src/core/util/collections.ts";
+import { excluding, hasKeys, idsOf, indexById, onlyItem, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -45,6 +45,7 @@ import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { upsertWithWording } from "#src/io/with-wording.ts";
 import { describeItems, describeRemoval } from "./describe-items.ts";
 import { joiningSets } from "./duplicate/join-sets.ts";
+import { offsetForCopy } from "./duplicate/offset-for-copy.ts";
 import type { EditController } from "./edit-controller.ts";
 import { numberingOriginals } from "./number-originals.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
@@ -231,7 +232,10 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const finishing = <Args>(command: Command<Args>): Command<Args> =>
         joiningSets(numberingOriginals(command), fragment);
       if (move === undefined) {
-        const offset = copyOffset(fragment, pasteOffset);
+        const node = diagram.nodes.get(onlyItem(ids) ?? "");
+        const isComponent = node !== undefined && !kinds.isContainer(node.kind);
+        const freeOffset = isComponent ? offsetForCopy(diagram, node.id, kinds.isContainer) : null;
+        const offset = freeOffset ?? copyOffset(fragment, pasteOffset);
         if (runOrNotify(label, finishing(duplicateItems), { ids, newId, offset, kinds })) selectNew(diagram);
         return;
       }
