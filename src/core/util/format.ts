@@ -171,7 +171,9 @@ export function formatUtilization(fraction: Amount): string {
   // An iterative solver lands only near an exact 100%.
   if (Math.abs(fraction - 1) < 1e-6) return "100%";
   if (fraction > 1 && fraction < 1.005) return `>${UNIT_SPACE}100%`;
-  return formatPercent(fraction, { digits: fraction < 0.01 ? 1 : fraction < 1 ? 2 : 3 });
+  // Solvers land on either side of a tie, such as 37.5%, and must still show the same value.
+  const settled = fraction < 0.99 ? roundToDigits(fraction, 5) : fraction;
+  return formatPercent(settled, { digits: fraction < 0.01 ? 1 : fraction < 1 ? 2 : 3 });
 }
 
 const BYTE_SCALES: readonly Scale[] = [
