@@ -68,6 +68,26 @@ test("a fix for one question names the saved scenario that it worsens, and count
   expect(warningsOf(many, {})).toEqual(["Not checked against 4 saved scenarios."]);
 });
 
+test("a fallback doesn't worsen an outage by serving the slow requests that failed", () => {
+  const outage = { type: "down", target: "payments", forMs: 600_000 } as const;
+  const design = withSaved(sketchFrom("Users 10/s -> API\nAPI -> Payments (external, 300ms): 40%"), outage);
+  const [fallback] = answerOf(design, outage).fixes;
+  const fixed = edited(design, present(fallback).edit);
+  const p99Of = (variant: Design): number => Number(timed(variant, [outage]).impact.journeys[0]?.p99Ms);
+  expect(p99Of(fixed)).toBeGreaterThan(Math.max(100, 2 * p99Of(design)));
+  expect(runToEnd(describeWorsenedAnswers(solve(design), fixed))).toEqual([]);
+});
+
+test("an answer leads with the slow requests, and doesn't blame their cause for a quota's rare errors", () => {
+  const design = sketchFrom(`Users 200/s -> API x3 (service, 200/s each)
+API -> Vendor (external api, 100ms latency, rate limit: 300/s): 40%`);
+  const { result, reason, impact } = answerOf(design, spike(3, 3600));
+  const scaledOut = timed(edited(design, { nodeSettings: { api: { instances: 6 } } }), [spike(3, 3600)]).impact;
+  expect(scaledOut.failedRequests / Number(impact?.failedRequests)).toBeCloseTo(1, 1);
+  expect(result).toMatch(/^99\.\d+% of requests are slow$/);
+  expect(reason).toMatch(/^because API is overloaded\. About [\d,]+ requests fail/);
+});
+
 test.each(sampleOf(realisticDesigns, 19))("no fix of $id worsens a saved answer without saying so", ({ open }) => {
   const target = present(maxBy(solve(open()).report.nodes, ({ demandUtilization }) => demandUtilization)).id;
   const saved = [spike(4, 600), { type: "slow", target, amount: 5, forMs: 600_000 } as const];

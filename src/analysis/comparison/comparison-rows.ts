@@ -76,7 +76,7 @@ function withStatuses(columns: Columns, readings: readonly Reading[]): readonly 
   const [base] = readings;
   return readings.map(({ badness = Number.NaN, ...cell }, index) => {
     const isComparable = !changesTraffic(baseline.design, columns[index]?.design ?? baseline.design);
-    const isNews = cell.status === "bad" || (base?.status === "bad" && isComparable);
+    const isNews = cell.status !== "good" || (base?.status === "bad" && isComparable);
     const difference = isComparable && cell.text !== base?.text ? badness - (base?.badness ?? Number.NaN) : 0;
     const change = difference < 0 ? "better" : difference > 0 ? "worse" : undefined;
     return { ...cell, status: isNews ? cell.status : undefined, change };

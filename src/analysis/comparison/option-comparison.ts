@@ -82,8 +82,8 @@ export interface ComparisonCell {
   readonly text: string;
   /** Smaller text below the value, such as the bottleneck or the reason that there's no value. */
   readonly note?: string | undefined;
-  /** `bad` fails at this load. `good` passes where the baseline fails. */
-  readonly status?: "good" | "bad" | undefined;
+  /** `bad` fails at this load. `good` passes where the baseline fails. Only a saved scenario can be a `warning`. */
+  readonly status?: WhatIfAnswer["outcome"] | undefined;
   /** Compared with the baseline, if the two are comparable. */
   readonly change?: "better" | "worse" | undefined;
   readonly metric?: MetricReference | undefined;

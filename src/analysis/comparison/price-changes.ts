@@ -94,9 +94,9 @@ function describeIndirectCosts(
     const [from, to] = [before, after].map(({ report }) => itemById(report.nodes, id)?.instances);
     const effect =
       from && to && from !== to
-        ? `${formatCount(from)} → ${formatCount(to)} instances`
-        : `costs ${monthlyCost > 0 ? "more" : "less"}`;
-    return { changeType: "changed", text: `As a result, ${name}: ${effect}`, elementIds: [id], monthlyCost };
+        ? `${name}: ${formatCount(from)} → ${formatCount(to)} instances`
+        : `${name} costs ${monthlyCost > 0 ? "more" : "less"}`;
+    return { changeType: "changed", text: `As a result, ${effect}`, elementIds: [id], monthlyCost };
   });
   const others = costs.slice(namedCount);
   if (others.length === 0) return named;

@@ -163,6 +163,31 @@ test("quotes each saved scenario's own answer, or says why it doesn't apply", ()
   expect(textsOf(cellsOf(comparison, "Growth"))).toEqual(["Handles it", "Handles it"]);
 });
 
+test("shows a saved spike's slow requests and missed SLO, with the outcome of its own answer", () => {
+  const sketch = sketchFrom(`users -> api (service, 1 instance, 400/s each)
+api -> vendor (external api, 100ms latency, rate limit: 300/s): 40%
+journey Browse: from users, reads, 200/s, p99 < 1s
+proposal "Scale out" { api x3 (200/s each) }
+proposal "Scale out more" { api x6 }`);
+  const effects = [{ type: "traffic", amount: 3, forMs: 3_600_000 }] as const;
+  const stored = { ...sketch, scenarios: indexById([{ id: "spike", name: "Spike", effects }]) };
+  const proposed = [...stored.proposals.values()].map((proposal) => applyProposal(stored, proposal).design);
+  const outcomes = [withoutProposals(stored), ...proposed].map(
+    (design) => unwrap(runToEnd(answerQuestion(openAlone(design, 1), { type: "spike", effects }))).outcome,
+  );
+  const cells = cellsOf(compare(stored), "Spike");
+  expect(cells.map(({ status }) => status)).toEqual(outcomes);
+  expect(cells[1]).toMatchObject({ text: expect.stringMatching(/^99\.\d+% slow$/), note: "Misses a p99 SLO" });
+});
+
+test("words a call's percentage as the canvas does, and an indirect cost as a sentence", () => {
+  const sketch = `users 2k/s writes -> api
+api -> orders (key-value store, product: dynamodb): 40%
+proposal "Write less" { api -> orders: 20% }`;
+  const texts = compare(sketchFrom(sketch)).options[0]?.changes.map(({ text }) => text);
+  expect(texts).toEqual(["API to Orders: 40% → 20% of requests", "As a result, Orders costs less"]);
+});
+
 const bookings = `fans 2000/s -> api gateway -> booking service -> bookings db (capacityPerSecond=1000)
 booking service -> payment service -> stripe
 promoters 50/s -> admin api -> bookings db`;

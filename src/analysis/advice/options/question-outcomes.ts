@@ -15,13 +15,16 @@ import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
+import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import type { TimedImpact, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import type { TimedImpact, TimedJourney, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
 import { answerTimed } from "../what-if/answer-timed.ts";
 import { count, duration } from "../what-if/estimate-text.ts";
-import { failedShareOf, totalFailed } from "../what-if/timed-rows.ts";
+import { failedShareOf, isMostlySlow, missedP99Slo, totalFailed } from "../what-if/timed-rows.ts";
 
 type Steps<Value> = Generator<unknown, Value, undefined>;
 
@@ -62,7 +65,7 @@ function* outcomeOf(state: SolvedState, scenario: Scenario): Steps<ComparisonCel
   if (report.verdict.overloaded && !isOutage(question.effects)) return { text: "Overloaded", status: "bad" };
   const answer = yield* answerTimed(state, question, false);
   if (!answer.ok) return notApplicable(answer.problem.message);
-  return timedCell(design, answer.value, isOutage(question.effects));
+  return timedCell(state, answer.value, isOutage(question.effects));
 }
 
 function growthCell(report: AnalysisReport, multiple: number): ComparisonCell {
@@ -86,23 +89,37 @@ function* combinationsCell({ analysis, catalog, report }: SolvedState): Steps<Co
   return { text: years < 1 ? "More than once a year" : `Every ${count(years)} years`, note };
 }
 
-function timedCell(design: Design, { impact, outcome }: WhatIfAnswer, isCounted: boolean): ComparisonCell {
+/** The status is the answer's own outcome, and the text is the fact that the answer leads with. */
+function timedCell(state: SolvedState, { impact, outcome: status }: WhatIfAnswer, isCounted: boolean): ComparisonCell {
   const known = required(impact, "timed impact");
-  const { recoveryMs, journeys, failedRequests, lostMessages, deadLetters } = known;
-  const status = outcome === "bad" ? "bad" : "good";
+  const { recoveryMs, journeys, isRelieved } = known;
   if (recoveryMs === null) return { text: "Never recovers", status };
-  const down = journeys.filter(({ isDown }) => isDown).map(({ id }) => journeyLabel(design, id));
+  const down = journeys.filter(({ isDown }) => isDown).map(({ id }) => journeyLabel(state.design, id));
   if (down.length > 0) return { text: "Down", note: formatNameList(down, 2), status };
-  const recovery = recoveryMs >= 1000 ? `Recovers in ${duration(recoveryMs)}` : undefined;
+  const missesSlo = journeys.some((journey) => startsMissingSlo(state.report, journey));
+  const text = formatImpact(known, isCounted, missesSlo);
   // Recovery with assumed capacity would look faster than that of a design that has only its own.
-  const note = known.isRelieved ? "If the overload is fixed" : recovery;
-  if (failedRequests > 1) {
-    const amount = isCounted ? `${count(totalFailed(known))} requests` : formatShare(failedShareOf(known));
-    return { text: `${amount} fail`, note, status: outcome === "bad" ? "bad" : undefined };
-  }
-  if (lostMessages + deadLetters > 1) return { text: "Loses messages", note, status };
-  if (outcome === "bad") return { text: "Times out", note, status };
-  return { text: isDelayed(known) ? "Delays, no errors" : "Survives", note, status };
+  if (isRelieved) return { text, note: "If the overload is fixed", status };
+  const details = [
+    // A failing cell needs no second reason.
+    missesSlo && status !== "bad" && "misses a p99 SLO",
+    recoveryMs >= 1000 && `recovers in ${duration(recoveryMs)}`,
+  ].filter((detail) => detail !== false);
+  return { text, note: details.length > 0 ? capitalize(details.join(", ")) : undefined, status };
 }
 
-const isDelayed = ({ slowRequests, peakBacklog }: TimedImpact): boolean => slowRequests > 1 || peakBacklog > 0;
+function startsMissingSlo(report: AnalysisReport, { id, p99Ms }: TimedJourney): boolean {
+  const before = itemById(report.journeys, id);
+  return before !== undefined && p99Ms !== null && missedP99Slo(before, p99Ms)?.met === true;
+}
+
+function formatImpact(impact: TimedImpact, isCounted: boolean, missesSlo: boolean): string {
+  const { journeys, after, failedRequests, slowRequests, lostMessages, deadLetters, peakBacklog } = impact;
+  const isSlow = !isCounted && isMostlySlow(impact);
+  if (failedRequests > 1 && !isSlow)
+    return isCounted ? `${count(totalFailed(impact))} requests fail` : `${formatShare(failedShareOf(impact))} fail`;
+  if (lostMessages + deadLetters > 1) return "Loses messages";
+  if (journeys.some(({ p99Ms }) => p99Ms === null)) return "Times out";
+  if (isSlow) return `${formatShare(sharesOf(after).slow)} slow`;
+  return missesSlo || slowRequests > 1 || peakBacklog > 0 ? "Delays, no errors" : "Survives";
+}

@@ -1,6 +1,7 @@
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
-import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { describeOutcome, describeWorstShare, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { isOutage } from "#src/analysis/transient/timed-impact.ts";
 import {
   countErrors,
   describeDownJourneys,
@@ -26,7 +27,7 @@ import { formatShortList } from "#src/core/util/short-list.ts";
 import { count, duration } from "./estimate-text.ts";
 import type { RowImpact } from "./row-impact.ts";
 import { mainCause } from "./timed-causes.ts";
-import { alreadyFails, failedShareOf, mostSlowed, totalFailed } from "./timed-rows.ts";
+import { alreadyFails, failedShareOf, isMostlySlow, mostSlowed, totalFailed } from "./timed-rows.ts";
 
 /** A user gives up after about this long (Nielsen 1993, Usability Engineering), so a later success counts for little. */
 const longWaitMs = 10_000;
@@ -68,11 +69,12 @@ export function timedLead(
   };
   const longWaits = countLongWaits(timed);
   const hasFewErrors = errors === null || (!quote && hasRareErrors(impact));
-  if (hasFewErrors && longWaits > Math.max(1, impact.failedRequests)) {
-    const result = `About ${count(longWaits)} requests wait over ${duration(longWaitMs)}`;
-    const others = [errors, slowdown].filter((clause) => clause !== null);
-    return leadWithDelay(result, [...others, ...fallbacks, ...aftermath]);
-  }
+  const besidesDelay = [errors, slowdown, ...fallbacks, ...aftermath].filter((clause) => clause !== null);
+  if (hasFewErrors && longWaits > Math.max(1, impact.failedRequests))
+    return leadWithDelay(`About ${count(longWaits)} requests wait over ${duration(longWaitMs)}`, besidesDelay);
+  // Rare errors can have another cause than the overload, such as bursts near a quota.
+  if (errors !== null && !isOutage(effects) && isMostlySlow(impact))
+    return leadWithDelay(capitalize(describeWorstShare(impact.after)), besidesDelay);
   if (errors !== null) {
     const blamedByTable = outage && quote?.phase === "lasting" ? awaitedOverloads(state, outage) : [];
     const cause = mainCause(state, effects, timed, { phase: quote?.phase, blamedByTable });

@@ -1,11 +1,12 @@
 import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
-import { formatShare, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { formatShare, formatWorstShare, isNotableFailure } from "#src/analysis/metrics/text/outcome-text.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import { type OutcomeChange, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
@@ -36,6 +37,16 @@ export function failedCountOf(journey: TimedJourney, side: keyof OutcomeChange =
 
 export function totalFailed({ journeys }: TimedImpact, side?: keyof OutcomeChange): number {
   return sumBy(journeys, (each) => failedCountOf(each, side));
+}
+
+/** Whether the slow requests matter more than the errors, so that an answer and its comparison cell lead with them. */
+export function isMostlySlow({ journeys, before, after }: TimedImpact): boolean {
+  const hasRareErrors = journeys.every((each) => !isNotableFailure(failedShareOf(each)));
+  return hasRareErrors && sharesOf(after).slow - sharesOf(before).slow > tailShare;
+}
+
+export function missedP99Slo({ targets }: JourneyReport, p99Ms: number): JourneyReport["targets"][number] | undefined {
+  return targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
 }
 
 /** A p99 that grows by more than this factor is marked as worse. */
@@ -107,7 +118,7 @@ export function timedRows(
         // If the slowest requests fail, the p99 of the others would read as an improvement.
         const showsShare = !showsCounts && p99Ms < (before.latencyMs.p99 ?? 0);
         if (failsTail(after)) return [showsShare ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
-        const missed = before.targets.find(({ percentile, ms }) => percentile === 99 && p99Ms > ms);
+        const missed = missedP99Slo(before, p99Ms);
         const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
       },

@@ -23,14 +23,23 @@ interface Measure {
   /** A rise counts only if it exceeds this factor, and ends above `floor`. */
   readonly factor?: number;
   readonly floor: number;
+  /** Set if it covers only successes, so that it rises when a change serves the requests that failed. */
+  readonly excludesErrors?: true;
 }
 
 /** An answer excludes a backlog that already grows, so ending that overload would otherwise count as harm. */
 const unlessBehind = ({ growing }: TimedResult, value: number): number => (growing.length > 0 ? Infinity : value);
 
+const errorRate: Measure = {
+  name: "error rate",
+  read: ({ impact }) => failedShareOf(impact),
+  format: formatShare,
+  floor: 1e-4,
+};
+
 /** Most important first. */
 const measures: readonly Measure[] = [
-  { name: "error rate", read: ({ impact }) => failedShareOf(impact), format: formatShare, floor: 1e-4 },
+  errorRate,
   { name: "number of lost messages", read: ({ impact }) => impact.lostMessages, format: count, floor: 1 },
   {
     name: "time to recover",
@@ -45,6 +54,7 @@ const measures: readonly Measure[] = [
     format: (ms) => formatLatency(ms),
     factor: 2,
     floor: 100,
+    excludesErrors: true,
   },
 ];
 
@@ -85,7 +95,10 @@ export function* describeWorsenedAnswers(state: Base, changed: Design, verb = "W
     const after = yield* valuesOf(changed, effects);
     if (measures.every(({ floor }, index) => !(Number(after[index]) > floor))) continue;
     const before = yield* valuesOf(design, effects);
-    const [worse] = measures.flatMap(({ name, format, factor = 1.1, floor }, index) => {
+    const errorIndex = measures.indexOf(errorRate);
+    const failsLess = Number(before[errorIndex]) - Number(after[errorIndex]) > errorRate.floor;
+    const [worse] = measures.flatMap(({ name, format, factor = 1.1, floor, excludesErrors }, index) => {
+      if (excludesErrors && failsLess) return [];
       const [from, to] = [Number(before[index]), Number(after[index])];
       if (!(to > Math.max(floor, factor * from))) return [];
       return `its ${name} ${to === Infinity ? "becomes unbounded" : `rises from ${format(from)} to ${format(to)}`}`;

@@ -17,7 +17,7 @@ interface ComparisonTableProps {
   readonly onExplain?: (column: number) => void;
 }
 
-const statusLabels = { good: "passes", bad: "fails" } as const;
+const statusLabels = { good: "passes", warning: "degraded", bad: "fails" } as const;
 
 /** Shows a baseline beside its options. Proposals, swaps, plans, and version history all use it. */
 export function ComparisonTable({ comparison, option, explains, onExplain }: ComparisonTableProps): ReactElement {

@@ -74,7 +74,7 @@ export function describeOmittedRows({ rows }: OptionComparison): string {
 const withNote = (cell: RichCell, note: string | undefined): RichCell =>
   note ? { ...cell, note, inlineNote: note } : cell;
 
-const tones = { good: "met", bad: "missed" } as const;
+const tones = { good: "met", warning: "near", bad: "missed" } as const;
 
 function toCell({ text, note, status }: ComparisonCell): RichCell {
   return withNote({ text, value: null, tone: status ? tones[status] : "info", isStrong: status === "bad" }, note);
