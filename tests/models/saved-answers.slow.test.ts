@@ -88,6 +88,19 @@ API -> Vendor (external api, 100ms latency, rate limit: 300/s): 40%`);
   expect(reason).toMatch(/^because API is overloaded\. About [\d,]+ requests fail/);
 });
 
+test("the backlogs say which messages the peak counts once, and a note names the limit that paces them", () => {
+  const design = sketchFrom(`Users 100/s writes -> API (service, 1000/s each) ~> Events (stream, 12 partitions)
+Events -> Mailer x1 (worker, 150/s each) -> Mail (external api, rate limit: 500/s)
+Events -> Indexer x1 (worker, 200/s each)`);
+  const { impact, lists, notes } = answerOf(design, spike(3, 600));
+  expect(Number(impact?.peakBacklog) / 90_000).toBeCloseTo(1, 2);
+  expect(lists.find(({ title }) => title === "Backlogs")?.items.map(({ text }) => text.split(", ")[0])).toEqual([
+    "Mailer: up to 90,000 messages in Events",
+    "Indexer: up to 60,000 of the same messages in Events",
+  ]);
+  expect(notes).toContainEqual(expect.stringMatching(/within the rate limit of Mail\.$/));
+});
+
 test.each(sampleOf(realisticDesigns, 19))("no fix of $id worsens a saved answer without saying so", ({ open }) => {
   const target = present(maxBy(solve(open()).report.nodes, ({ demandUtilization }) => demandUtilization)).id;
   const saved = [spike(4, 600), { type: "slow", target, amount: 5, forMs: 600_000 } as const];

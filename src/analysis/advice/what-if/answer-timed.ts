@@ -1,6 +1,7 @@
 import { assumedScalingMs } from "#src/analysis/compile/auto-count-scaling.ts";
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
+import { consumerGroupsOf } from "#src/analysis/compile/simulation/total-backlog.ts";
 import { formatTimeout } from "#src/analysis/metrics/text/format-verdict.ts";
 import { asIfFixedNote, describeOutcome, formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { reportWithRows } from "#src/analysis/paths/service-reports.ts";
@@ -18,7 +19,7 @@ import { isDown, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { countsQueries, overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, groupBy, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
@@ -121,14 +122,20 @@ function describeRecoveryObjective({ requirements }: Design, isMet: boolean | nu
 
 function listsOf(
   { design, report }: SolvedState,
-  { impact, rows }: RowImpact,
+  { impact, rows, normal }: RowImpact,
   showsCounts: boolean,
 ): readonly AnswerList[] {
   const failing = rows.filter((each) => failedCountOf(each) > 1).sort(descending(failedShareOf));
   // Skip the few requests that blocked callers keep in a queue.
-  const backlogs = impact.backlogs.filter(
+  const notable = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),
   );
+  const byHolder = groupBy(notable, ({ node, broker }) => broker ?? node);
+  const backlogs = [...byHolder.values()].flat();
+  const groups = consumerGroupsOf(normal.compiled);
+  // The peak backlog counts a topic's messages once, however many consumer groups lag.
+  const isCountedOnce = (consumer: string, broker: string): boolean =>
+    groups.get(consumer)?.id !== groups.get(byHolder.get(broker)?.[0]?.node ?? consumer)?.id;
   return [
     ...list(
       "Failed requests",
@@ -149,7 +156,8 @@ function listsOf(
               : `${left}empty ${duration(recoveryMs)} after it ends`;
         const requests = countsQueries(itemById(report.nodes, node) ?? {}) ? "queries" : "requests";
         const location = broker === undefined || broker === node ? "" : ` in ${nodeName(design, broker)}`;
-        const items = broker === undefined ? requests : "messages";
+        const messages = broker !== undefined && isCountedOnce(node, broker) ? "of the same messages" : "messages";
+        const items = broker === undefined ? requests : messages;
         // The size of a backlog that never drains counts only until the effects end, and it can start after that.
         const size = peak === 0 ? `builds up${location} afterward` : `up to ${count(peak)} ${items}${location}`;
         return `${nodeName(design, node)}: ${size}, ${end}`;
@@ -183,11 +191,11 @@ function notesOf(
   const burstable = network.pools.flatMap(({ station, queue }) =>
     station.cpuQuota?.earnsCredits && queue.length > 0 ? queue.settings.node : [],
   );
-  const paced = timed.normalNetwork.inboxes.flatMap(({ drainLimits, queue: { settings } }) =>
-    drainLimits.some(({ of }) => of === "limiters") && impact.backlogs.some(({ node }) => node === settings.node)
-      ? settings.node
-      : [],
-  );
+  const { inboxes, limits } = timed.normalNetwork;
+  const rateLimited = inboxes
+    .filter(({ queue }) => impact.backlogs.some(({ node }) => node === queue.settings.node))
+    .flatMap(({ drainLimits }) => drainLimits.filter(({ of }) => of === "limiters"))
+    .flatMap(({ resource }) => limits[resource]?.queue.settings.node ?? []);
   const cold = effects.find(({ type }) => type === "cold");
   const steady = deadlineMs > 0 ? designOutcome(settled.report().journeys) : null;
   const timeout = deadlineMs > 0 ? settled.report().verdict.overloadTimeout : undefined;
@@ -208,7 +216,7 @@ function notesOf(
     fleets.some(({ node }) => isAuto(node)) &&
       `Assumes that auto-sized components add or replace instances within ${duration(assumedScalingMs)}.`,
     effects.some(({ type }) => type === "traffic") &&
-      "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
+      "Assumes that traffic jumps at once, and that components with a fixed instance count don't scale out.",
     timeout !== undefined && `${formatTimeout(design, timeout)}, so requests fail even if they're served later.`,
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. Until the wait is that long, requests are only slow.`,
@@ -218,8 +226,8 @@ function notesOf(
       `A dropped request can use a fallback. If requests queue forever, as in the analysis, ${describeOutcome(steady)}.`,
     burstable.length > 0 &&
       `Assumes that no CPU credits are left for ${names(burstable)}. A simulation never runs out of them.`,
-    paced.length > 0 &&
-      `Assumes that the backlog for ${names(paced)} drains within quotas. Otherwise, it takes longer, or more messages run out of attempts.`,
+    rateLimited.length > 0 &&
+      `Recovery assumes that consumers pace their calls to stay within the rate limit of ${names(rateLimited)}.`,
     impact.mayCollapse.length > 0 &&
       `Random timeouts at ${names(impact.mayCollapse)} can open a circuit breaker, which these totals only average or omit. Simulate to count the failed requests.`,
     (impact.recoveryMs ?? 0) > 3_600_000 && "Recovery assumes the current load all day. Off-peak hours shorten it.",
