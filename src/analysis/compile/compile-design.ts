@@ -16,6 +16,7 @@ import { withRetriedRoutesPinned } from "./link/retried-routes.ts";
 import { detectedFailures } from "./link/undetected-failures.ts";
 import { readRates } from "./read-rates.ts";
 import { findEdgeErrors } from "./resolve/edge-errors.ts";
+import { withInstancePools } from "./resolve/instance-pools.ts";
 import { Loops } from "./resolve/loops.ts";
 import { findCallErrors, findRateErrors } from "./resolve/rate-errors.ts";
 import { withReplicaSets } from "./resolve/replica-sets.ts";
@@ -55,7 +56,7 @@ function compileModeled(
       withProxySettings(resolveDesign(state.design, catalog, resolvedNodes, undefined, state.downZones), solver),
       state,
     );
-  const scaled = withScales(nodes.value, state.scales);
+  const scaled = withInstancePools(withScales(nodes.value, state.scales), catalog, state);
   const declared = withNodes(withReplicaSets(state.design, catalog, scaled).map(withCacheContent));
   const errors = [...findRateErrors(design), ...findCallErrors(design), ...findEdgeErrors(declared)];
   if (errors.length > 0) return fail(errors);

@@ -7,7 +7,7 @@ import type { ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts"
 /** An auto-sized node, before its set is considered. */
 export interface SizedAlone {
   readonly node: ResolvedNode;
-  /** The count that includes a spare of its own. */
+  /** The count that includes a spare of its own, or its part of a pool's spare. */
   readonly count: number;
   /** Busy instances at peak load. Null if something else decides the count, such as zones, a backlog, or a limit. */
   readonly load: number | null;
@@ -43,8 +43,8 @@ function countOfCopy(
 
   const zones = [...groupBy(peers, (peer) => zoneAndRegion(design, peer.node.node).zone ?? peer).values()];
   const losses = zones.length > 1 ? zones.map((inZone) => sumBy(inZone, loadOf)) : peers.map(loadOf);
-  // A caller divides its requests by box. So a box of one instance must bear the loss of another box or of a zone, and
-  // a larger box that of one of its own instances.
+  // Outside a pool, a caller divides its requests by box. So a box of one instance must bear the loss of another box or
+  // of a zone, and a larger box that of one of its own instances.
   const utilizationAfterLoss = (count: number): number =>
     count === 1 ? (load * total) / (total - Math.max(...losses)) : load / (count - 1);
   let count = Math.max(1, Number(own.node.settings["minInstances"] ?? 1), countAtTarget(load));

@@ -17,7 +17,8 @@ export interface Fleet {
   readonly needsSpare: boolean;
   /** With 2 or more, the spare capacity covers a zone instead of an instance. */
   readonly zones: number;
-
+  /** The number of drawn copies that share its spare instance, including itself. */
+  readonly copies: number;
   /** True for a stream consumer. */
   readonly isBuffered: boolean;
   /** A partition has one consumer, so more instances would be idle. Infinity unless the user set the partitions. */
@@ -51,6 +52,7 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
     const zones = resolved.placements?.get(index)?.zones.length ?? 1;
     const standbys = Number(settings["standbys"] ?? 0) * Number(settings["shards"] ?? 1);
     const isBuffered = shares !== null;
+    const copies = zones > 1 || isBuffered ? 1 : (node.pool?.copies ?? 1);
     const skews = new Map<number, number>();
     const skewAt = (instances: number): number =>
       getOrCreate(skews, instances, () => {
@@ -60,19 +62,21 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
     return {
       needsSpare,
       zones,
+      copies,
       isBuffered,
       maxUseful,
       stationWith,
       skewAt,
       utilizationWithOneDown(utilization, instances) {
         if (!needsSpare || instances < 2) return 0;
-        const survivors = survivorsOf(instances, zones, standbys);
+        const survivors = survivorsOf(instances, { zones, standbys, copies });
         if (survivors >= maxUseful) return utilization;
-        const skew = isBuffered || instances > maxRehashed ? 1 : skewAt(survivors) / skewAt(instances);
+        const skew = isBuffered || instances > maxRehashed ? 1 : skewAt(Math.ceil(survivors)) / skewAt(instances);
         return (utilization * skew * instances) / survivors;
       },
       recommend(utilization, instances, target = utilizationTarget) {
-        const [busy, options] = [utilization * instances, { target, needsSpare, zones, standbys, isBuffered }];
+        const busy = utilization * instances;
+        const options = { target, needsSpare, zones, standbys, copies, isBuffered };
         const linear = recommendInstances(busy, options);
         if (shares === null && Math.max(linear, instances) > maxRehashed) return linear;
         const skewed = recommendSkewedInstances(busy / skewAt(instances), skewAt, options);

@@ -100,7 +100,8 @@ export function withGrowth({ design, analysis }: SolvedState, limits: readonly R
         ? node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true
         : station.edge === null || isBlocking;
     const [fleet, min] = [fleetOf(node), Number(node.settings["minInstances"] ?? 1)];
-    const [max, policy] = [maxAutoCountOf(node, fleet), { zones: fleet.zones }];
+    const max = maxAutoCountOf(node, fleet);
+    const policy = { zones: fleet.zones, copies: fleet.copies };
     const countFor = (busy: number): number => Math.max(min, Math.min(max, recommendInstances(busy, policy)));
     const current = maxOf(own.filter(grows), ({ utilization }) => utilization) * (design.sizingLoad ?? 1);
     // Sizing ignores time that's blocked on an overloaded dependency, which the utilization includes.

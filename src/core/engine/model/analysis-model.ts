@@ -45,6 +45,8 @@ export type Program =
       readonly options: readonly RouteOption[];
       /** The options are shards or different services, so none can serve the requests of another. */
       readonly isByKey?: true;
+      /** The options' instances form one pool, so an option's traffic shrinks with its instances in rotation. */
+      readonly isPool?: true;
     }
   /** Repeats the step sequentially. The fractional part of `meanCalls` is the probability of one extra repetition. */
   | { readonly op: "repeat"; readonly meanCalls: number; readonly step: Program }

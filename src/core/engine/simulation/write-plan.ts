@@ -179,9 +179,9 @@ function writeRoutes(tape: PlanWriter, { model }: SimulationPlan, { routes }: Co
   tape.putEach(firstRoutes, (index) => {
     const route = routes[index];
     if (route === undefined) throw new RangeError(`Route ${index} doesn't exist`);
-    const { policy, shares, edges, readers, spare, isByKey, node } = route;
+    const { policy, shares, edges, readers, spare, isByKey, isPool, node } = route;
     assertWeights(shares, shares.length);
-    tape.put(policyCodes[policy], isByKey, spare);
+    tape.put(policyCodes[policy], isByKey, isPool, spare);
     tape.putList(shares);
     tape.putList(edges);
     tape.putList(readers);

@@ -20,12 +20,14 @@ interface SizingOptions {
   readonly zones?: number;
   /** Idle machines that each replace one failed instance. They take the zones in turn, after the instances. */
   readonly standbys?: number;
+  /** The number of equal components that pool their instances, and so share a spare. The load and count are for one. */
+  readonly copies?: number;
 }
 
-/** Returns the instances that remain after the failure that the policy covers. */
-export function survivorsOf(instances: number, zones = 1, standbys = 0): number {
-  const machines = instances + standbys;
-  return Math.min(instances, machines - (zones > 1 ? Math.ceil(machines / zones) : 1));
+/** Returns the instances that remain after the failure that the policy covers. For copies, it's their mean. */
+export function survivorsOf(instances: number, { zones = 1, standbys = 0, copies = 1 }: SizingOptions): number {
+  const machines = instances * copies + standbys;
+  return Math.min(instances, (machines - (zones > 1 ? Math.ceil(machines / zones) : 1)) / copies);
 }
 
 /** Returns the fewest units that stay within the target. This alone sizes threads, connections, and partitions. */
@@ -48,10 +50,10 @@ export function saturates(utilization: number): boolean {
 
 /** Returns the fewest instances that meet the policy if they share the load evenly. */
 export function recommendInstances(busy: number, options: SizingOptions = {}): number {
-  const { target = utilizationTarget, repeated = 0, needsSpare = true, zones = 1, standbys = 0 } = options;
-  const survivors = Math.floor(busy / (1 - repeated) + rounding) + 1;
+  const { target = utilizationTarget, repeated = 0, needsSpare = true, zones = 1, standbys = 0, copies = 1 } = options;
+  const survivors = Math.floor((busy * copies) / (1 - repeated) + rounding) + 1;
   const spares = Math.max(0, (zones > 1 ? Math.ceil(survivors / (zones - 1)) : 1) - standbys);
-  return Math.max(countAtTarget(busy, target - repeated), needsSpare ? survivors + spares : 1);
+  return Math.max(countAtTarget(busy, target - repeated), needsSpare ? Math.ceil((survivors + spares) / copies) : 1);
 }
 
 /**
@@ -64,12 +66,12 @@ export function recommendSkewedInstances(
   skewAt: (instances: number) => number,
   options: Omit<SizingOptions, "repeated"> & { readonly isBuffered?: boolean } = {},
 ): number | null {
-  const busiestOf = (instances: number): number => (busy * skewAt(instances)) / instances;
+  const busiestOf = (instances: number): number => (busy * skewAt(Math.ceil(instances))) / instances;
   const isEnough = (instances: number): boolean =>
     !exceedsTarget(busiestOf(instances), options.target) &&
     (options.needsSpare === false ||
       options.isBuffered === true ||
-      !saturates(busiestOf(survivorsOf(instances, options.zones, options.standbys))));
+      !saturates(busiestOf(survivorsOf(instances, options))));
   let count = recommendInstances(busy, options);
   if (isEnough(count)) return count;
   const last = maxSkew * count;

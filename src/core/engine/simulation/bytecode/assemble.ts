@@ -266,8 +266,9 @@ export function assemble(model: AnalysisModel, behavior: SimulationBehavior): Co
     const shares = program.options.map(({ fraction }) => fraction);
     const readers = program.options.map(({ target }) => target ?? -1);
     const spare = program.options.findIndex(({ isSpare }) => isSpare === true);
-    const { policy, isByKey = false } = program;
-    const route = { policy, shares, targets, edges, readers, spare, isByKey, node: context.currentRoutine.node };
+    const { policy, isByKey = false, isPool = false } = program;
+    const { node } = context.currentRoutine;
+    const route = { policy, shares, targets, edges, readers, spare, isByKey, isPool, node };
     emit(instruction.route, routes.push(route) - 1, 0, context.onFail);
     emitOptions(program.options, targets, context);
   }

@@ -16,6 +16,7 @@ export interface Route {
    * target to use if all others are down. Both use −1 for none.
    */
   readonly isByKey: boolean;
+  readonly isPool: boolean;
   readonly readers: readonly number[];
   readonly spare: number;
   readonly policy: import("../../model/analysis-model.ts").RoutingPolicy;
