@@ -6,6 +6,7 @@ import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-que
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeFix, formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { idsOf, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
@@ -80,10 +81,10 @@ function describeLoss({ resolved, catalog }: StructureContext, cluster: SharedCl
     };
   }
   if (origins.length > 0) {
-    const behind = subjectOf(resolved.design, catalog, idsOf(origins)).name;
+    const behind = subjectOf(resolved.design, catalog, unique(idsOf(origins).map(ownerId))).name;
     return {
       title: `${subject} sends its reads to ${behind}`,
-      impact: `While it's down or cold, ${behind} must also serve its ${formatRateOf(hitsPerSecondOf(node), "hits")}, a load that normal traffic never tests.`,
+      impact: `While the cache is down or cold, its ${formatRateOf(hitsPerSecondOf(node), "hits")} go to ${behind}, a load that normal traffic never tests.`,
       detection: `The hit ratio of ${name} drops.`,
       response: "Throttle cache misses until the cache is warm.",
       prevention: `Limit the misses that reach ${behind}, and coalesce them. Restart the cache one node at a time.`,

@@ -92,7 +92,7 @@ function clusterAt({ design, resolved, catalog }: StructureContext, node: NodeFa
   const members = peers.filter(({ metrics }) => metrics.demandPerSecond > 0);
   if (members[0] !== node) return null;
   const calls = members.flatMap(type === "store" ? clientCallsOf : ({ callers }) => callers).filter(isNeeded);
-  const origins = type === "cache" ? originsOf(members) : [];
+  const origins = type === "cache" ? originsOf(members).flatMap((origin) => readersOf(design, origin)) : [];
   if (calls.length === 0 || (origins.length > 0 && !isManaged(node) && isHarmlessToLose(node, origins))) return null;
   const cachesInFront = design.nodes.filter((other) => isCacheOf(other, members));
   const journeys =
@@ -112,6 +112,12 @@ function isNeeded({ from, to, mode, optional, condition, callsPerSecond }: CallF
 function originsOf(caches: readonly NodeFacts[]): readonly NodeFacts[] {
   const calls = caches.flatMap(callsOnMiss).flatMap(skipProxies);
   return unique(calls.map(({ to }) => to.primary));
+}
+
+/** Returns whichever of a store and its replicas serve its reads. */
+function readersOf(design: DesignFacts, store: NodeFacts): readonly NodeFacts[] {
+  const readers = design.nodes.filter((node) => node.primary === store && node.readsPerSecond > 0);
+  return readers.length > 0 ? readers : [store];
 }
 
 export function hitsPerSecondOf(node: NodeFacts): number {
