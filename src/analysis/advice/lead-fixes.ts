@@ -118,10 +118,19 @@ function bestReliefs(state: SolvedState, node: string): readonly CheckedRelief[]
     const checked = evaluated && checkRelief(evaluated, node);
     if (checked !== null) reliefs.push(checked);
   }
-  return reliefs
+  const ranked = reliefs
     .sort(ascending(({ price }) => price.monthlyCost ?? Number.MAX_VALUE))
-    .sort(ascending(({ shortfall }) => shortfall))
-    .slice(0, maxFixes);
+    .sort(ascending(({ shortfall }) => shortfall));
+  const isRepeat = (relief: CheckedRelief, rank: number): boolean =>
+    ranked.slice(0, rank).some((better) => addSameMachines(better, relief, node));
+  return ranked.filter((relief, rank) => !isRepeat(relief, rank)).slice(0, maxFixes);
+}
+
+/** Whether two fixes differ only in how a component uses its new instances, such as a cache's replicas or shards. */
+function addSameMachines(first: CheckedRelief, second: CheckedRelief, node: string): boolean {
+  const instancesOf = ({ fix }: CheckedRelief): unknown => fix.edit.nodeSettings?.[node]?.["instances"];
+  const isSameCount = instancesOf(first) !== undefined && instancesOf(first) === instancesOf(second);
+  return isSameCount && first.price.monthlyCost === second.price.monthlyCost;
 }
 
 /** Returns null unless the fix relieves the component. */
