@@ -1,7 +1,8 @@
+import { catalog } from "#library/catalog.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
+import { subjectOf } from "#src/analysis/sets/name-members.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { edgesBehind, forwardsRequests, leadToCopies, picksPaths, routableEdges } from "./pass-through-path.ts";
@@ -12,6 +13,8 @@ import { routingDesignOf } from "./routing-design.ts";
 export interface Handler {
   /** ID of the first copy. */
   readonly id: string;
+  /** Names all copies, within a sentence and by itself. */
+  readonly name: string;
   readonly label: string;
   readonly copyIds: readonly string[];
 }
@@ -107,9 +110,9 @@ function handlersBehind(design: Design, sourceId: string): Handlers {
   const isService = ([edge]: readonly ResolvedEdge[]): number => Number(edge?.target.kind.role === "server");
   const all = groups.sort(descending(isService)).map((group) => {
     const copyIds = unique(group.map(({ edge }) => edge.target));
-    const [id = "", ...others] = copyIds;
-    const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
-    return { id, copyIds, label: nodeName(design, id) + copies };
+    const [id = ""] = copyIds;
+    const { name, capitalized } = subjectOf(design, catalog, copyIds);
+    return { id, copyIds, name, label: capitalized };
   });
   return { all, hasChoice: targets.length > 1 };
 }
@@ -122,7 +125,7 @@ function resolvesNames(design: Design, component: ResolvedNode): boolean {
 }
 
 export function formatHandlers({ current }: HandledBy): string {
-  return current.map(({ label }) => label).join(", ") || "No service";
+  return current.map(({ name }) => name).join(", ") || "No service";
 }
 
 /** Returns the IDs of the other journeys that have a different service after an edit of one journey. */
