@@ -81,7 +81,7 @@ describe("an outage", () => {
     const effects = [{ type: "down", target: "zone:1", forMs: 3_600_000 }] as const;
     const answer = runToEnd(answerQuestion(state, { type: "failure", effects }));
     expect(answer.ok && answer.value.fixes[0]?.edit.nodeSettings).toHaveProperty("filer");
-    expect(answer.ok && answer.value.notes[0]).toMatch(/^Closest to its limit.*OCR reaches 67% utilization\.$/);
+    expect(answer.ok && answer.value.notes[0]).toMatch(/^Busiest affected component.*OCR reaches 67% utilization\.$/);
   });
 });
 

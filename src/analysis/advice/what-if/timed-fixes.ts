@@ -293,6 +293,6 @@ function describeNextLimit(
     ];
   const [next] = busierIn(result);
   return next && next.demandUtilization >= minLimitUtilization
-    ? [`Closest to its limit${when}: ${nodeName(normal.design, next.id)} ${reaches(next)}`]
+    ? [`Busiest affected component${when}: ${nodeName(normal.design, next.id)} ${reaches(next)}`]
     : [];
 }
