@@ -53,7 +53,7 @@ test.each(realisticDesigns)("$id has one first limit, and a rate on every card, 
 
 test.each([
   [100, ["limit", "limit"], [/^First limit, at [\d.]+×$/]],
-  [1_000_000, ["over", "over"], [/^First limit$/]],
+  [1_000_000, ["over", "over"], [/^First limit, overloaded$/]],
 ])("at %i req/s, equal shards share a fill and one tag", (rate, tones, tags) => {
   const { design, report } = analyze(`users writes ${rate}/s -> api -> shard 1, shard 2`);
   const shards = [...cardsOf(design, report).values()].filter(({ name }) => /shard/i.test(name));

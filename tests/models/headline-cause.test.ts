@@ -109,7 +109,7 @@ test.each([
 
 test.each([
   ["keeps up with what gets past the first", 200, true, "Next limit", "high", "Back is the next limit"],
-  ["can't keep up with that either", 50, undefined, "First limit", "critical", "Back is overloaded"],
+  ["can't keep up with that either", 50, undefined, "First limit, overloaded", "critical", "Back is overloaded"],
 ])("a second limit that %s", (_, capacity, isNextLimit, tag, severity, title) => {
   const { design, analysis, report } = solveText(
     `users 800/s -> ${service("front", 100)} -> ${service("back", capacity)}`,

@@ -35,8 +35,7 @@ export function tagAppearance(card: CardAppearance): TagAppearance | null {
   const problem = problemOf(card);
   const isSlowest = card.journeyRole === "slowest";
   if (limit?.isFirst && limit.hasTag) {
-    // Among red cards and tags, a red tag would be lost. The card's utilization shows the problem without color.
-    if (problem !== null) return { text: "First limit", tone: "near" };
+    if (problem !== null) return { text: `First limit, ${problem.toLowerCase()}`, tone: "over" };
     // Above a faded card, the tag would seem to label a line.
     if (card.journeyRole === "off-path") return null;
     if (isSlowest) return { text: "Slowest, first limit", tone: "slowest" };
