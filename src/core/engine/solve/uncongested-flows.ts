@@ -1,3 +1,4 @@
+import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { CallSite, Limiter } from "#src/core/engine/model/analysis-model.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { PreparedModel } from "./prepared-model.ts";
@@ -17,9 +18,8 @@ export interface OwnLimits {
  * then still causes retries, hedges, fallbacks, and open circuit breakers.
  */
 export function uncongestedFlows(prepared: PreparedModel, load: number, limits: OwnLimits): Flows {
-  const hasLimits = limits.limiters.length + limits.shapers.length > 0;
   const hasBreakers = prepared.model.calls.some(({ circuitBreaker }) => circuitBreaker !== null);
-  const limited = hasLimits || hasBreakers ? solveWithoutQueues(prepared, load, limits) : null;
+  const limited = hasOwnLimits(limits) || hasBreakers ? solveWithoutQueues(prepared, load, limits) : null;
   if (limited !== null) return limited;
   const { unthrottled, conditions } = withNormalTraffic(prepared);
   return { traffic: scaleTraffic(unthrottled, load), conditions };
@@ -52,7 +52,33 @@ function solveWithoutQueues(prepared: PreparedModel, load: number, limits: OwnLi
   };
   const flows = stageBudget(prepared).run(() => solveFlows(withoutQueues, load));
   if (flows === undefined || isUnsolved(flows)) return null;
-  return { traffic: flows.traffic, conditions: flows.conditions };
+  const { traffic, conditions } = flows;
+  if (hasOwnLimits(limits)) return { traffic, conditions };
+  return { traffic: withoutRareTimeouts(traffic, scaleTraffic(prepared.unthrottled, load)), conditions };
+}
+
+/** Demand ignores timeouts that skip less than this fraction of a later call, so that a round rate stays round. */
+const negligibleFraction = 1e-4;
+
+/** @param untimed the same traffic if no call times out */
+function withoutRareTimeouts(traffic: Traffic, untimed: Traffic): Traffic {
+  const restore = (rate: number, full = 0): number =>
+    rate < full && rate > full * (1 - negligibleFraction) ? full : rate;
+  const restoreAll = (field: Exclude<keyof Traffic, "arrivalsByStep">): Float64Array =>
+    traffic[field].map((rate, index) => restore(rate, untimed[field][index]));
+  const arrivalsByStep = new Map(traffic.arrivalsByStep);
+  for (const [step, rate] of arrivalsByStep) arrivalsByStep.set(step, restore(rate, untimed.arrivalsByStep.get(step)));
+  return {
+    visits: restoreAll("visits"),
+    attempts: restoreAll("attempts"),
+    arrivals: restoreAll("arrivals"),
+    limiterArrivals: restoreAll("limiterArrivals"),
+    arrivalsByStep,
+  };
+}
+
+function hasOwnLimits({ limiters, shapers }: OwnLimits): boolean {
+  return limiters.length + shapers.length > 0;
 }
 
 function unlimited(limiter: Limiter): Limiter {
