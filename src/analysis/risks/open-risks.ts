@@ -1,7 +1,7 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, idsOf } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { outageOf } from "./risk-failure.ts";
@@ -14,16 +14,36 @@ function isHint({ category, topic }: Risk): boolean {
 }
 
 /**
- * Returns a report's risks, most harmful first, without accepted risks and hints. Lists show them through
- * `listedRisks`. The same input returns the same array, so store selectors can call it.
+ * Returns a report's risks, most harmful first, without accepted risks, hints, and risks that an overload replaces.
+ * Lists show them through `listedRisks`. The same input returns the same array, so store selectors can call it.
  */
 export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
   return rankOpenRisks(findings);
 }
 
-const rankOpenRisks = memoize((findings: readonly Risk[]) =>
-  rankByHarm(findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding))),
-);
+const rankOpenRisks = memoize((findings: readonly Risk[]) => {
+  const open = findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding));
+  const overloaded = new Set(open.filter(exceedsCapacity).map(({ cause, nodes }) => cause ?? nodes[0]));
+  const isReplaced = (risk: Risk): boolean => {
+    const ids = lackingSpareCapacity(risk);
+    return ids.length > 0 && ids.every((id) => overloaded.has(id));
+  };
+  return rankByHarm(open.filter((risk) => !isReplaced(risk)));
+});
+
+const spareCapacityRules: readonly string[] = ["structure.survivors-overloaded", "structure.key-skew"];
+
+/**
+ * Returns the components that lack spare capacity, if that's all that the risk says. For one that's already
+ * overloaded, the risk's numbers come from added capacity that the design doesn't have.
+ */
+function lackingSpareCapacity({ rule, nodes, cause, outageUnderLoad }: Risk): readonly string[] {
+  const [subject = ""] = nodes;
+  const overloaded = idsOf(outageUnderLoad?.overloaded ?? []);
+  if (overloaded.includes(subject)) return overloaded;
+  return spareCapacityRules.includes(rule) ? [cause ?? subject] : [];
+}
+
 const groupByCause = memoize((risks: readonly Risk[]) => groupBy(risks, ({ nodes }) => nodes[0]));
 
 /** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
