@@ -131,3 +131,8 @@ export interface InstanceImbalance {
 export function overloadedIds(nodes: readonly Pick<NodeLoad, "id" | "state">[]): readonly string[] {
   return nodes.filter(isOverloaded).map(({ id }) => id);
 }
+
+/** Like `overloadedIds`, but omits the next limits, as every list and count of overloaded components does. */
+export function overloadedNowIds(nodes: readonly Pick<NodeLoad, "id" | "state" | "isNextLimit">[]): readonly string[] {
+  return nodes.filter(isOverloadedNow).map(({ id }) => id);
+}

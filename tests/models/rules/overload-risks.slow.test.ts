@@ -3,7 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import { topActions } from "#src/analysis/advice/top-actions.ts";
 import { diffFindings } from "#src/analysis/comparison/finding-diff.ts";
 import { fullReportAt, reportForRules } from "#src/analysis/report/full-report.ts";
-import { isOverload } from "#src/analysis/risks/open-risks.ts";
+import { listedRisks } from "#src/analysis/risks/listed-risks.ts";
+import { isOverload, openRisks } from "#src/analysis/risks/open-risks.ts";
 import { failureOf, outageOf } from "#src/analysis/risks/risk-failure.ts";
 import { riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import { describeOutageImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
@@ -65,6 +66,44 @@ it("keeps an outage risk in an overload, with a fix that works on the real desig
   const fixed = required(evaluateVariant({ design, catalog }, { edits: [required(fix, "fix").edit] }), "variant");
   const { risks } = reportForRules(fixed.analysis, catalog, 1, new Set([rule]));
   expect(risks.filter((risk) => risk.rule === rule || isOverload(risk))).toEqual([]);
+});
+
+it("lists an overload without the component's lack of a spare, and calls neither resolved", () => {
+  const design = sketchFrom("users 700/s -> alb -> api x2 500/s each");
+  const before = solve(design);
+  const after = solve(design, 5);
+  const rulesOf = ({ report }: typeof before) => openRisks(report.risks).map(({ rule }) => rule);
+  expect(rulesOf(before)).toContain("structure.survivors-overloaded");
+  expect(rulesOf(after)).not.toContain("structure.survivors-overloaded");
+  const [first] = listedRisks(after.report.risks);
+  expect(first?.title).toBe("API is overloaded");
+  expect(first?.members).toBeUndefined();
+  const went = diffFindings(before, after, catalog)?.went.map(({ risk }) => risk.rule);
+  expect(went).not.toContain("structure.survivors-overloaded");
+});
+
+const checkIn = once(() =>
+  solve(
+    sketchFrom(`Kiosks (client)
+      Desk x3 (service, 200/s each)
+      Seats x2 (service, 500/s each, 8ms latency)
+      Passports (external api, 300ms latency)
+      Kiosks -> Desk
+      Desk -> Passports: 40%, timeout 2s
+      Desk -> Seats
+      journey Check in: from Kiosks, writes, 1000/s, p99 < 1500ms`),
+  ),
+);
+
+it("counts a component at exactly its capacity as full, despite a rare timeout before its call", () => {
+  const { report } = checkIn();
+  expect(itemById(report.nodes, "seats")).toMatchObject({ demandUtilization: 1, isNextLimit: true });
+  expect(report.risks.map(({ rule }) => rule)).not.toContain("target.latency-missed");
+});
+
+it("doesn't call a next limit overloaded in the note", () => {
+  const { design, report } = checkIn();
+  expect(riskListNote(design, report)).toContain("already overloads Desk.");
 });
 
 it("doesn't call an unchecked list empty", () => {
