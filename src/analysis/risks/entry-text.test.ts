@@ -33,6 +33,12 @@ it("gives the title of a single point of failure under the SLO that it helps to 
   expect(lines[0]).toBe("Reads miss their availability SLO. Also: PostgreSQL outage fails all requests");
 });
 
+it("gives a single point of failure its own entry beside a vendor's longer outage", () => {
+  const { lines } = analyze("users 100/s -> alb -> api x3 -> redis x1, crm (external) 99.5%");
+  expect(lines).toContainEqual(expect.stringMatching(/^CRM outage [^:]*$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^Redis outage /));
+});
+
 it.each([
   "users 100/s -> alb -> api x1 -> postgres x1, crm (external) 99.5%",
   "users 100/s -> api x3 -> postgres (3 shards)",

@@ -33,7 +33,10 @@ const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
   const rootOf = (risk: Risk): Risk => mergedOf.get(causeOf(risk, risks) ?? risk) ?? risk;
   const problems = [...groupBy(merged, (risk) => problemOf(rootOf(risk))).values()].map(withOutageFirst);
   const byRank = ascending(([lead]: readonly MergedRisk[]) => (lead === undefined ? 0 : merged.indexOf(lead)));
-  return [...groupBy(problems, (own) => patternOf(own)).values()].flatMap((own) => toEntry(own.toSorted(byRank)));
+  const firstSinglePoint = problems.findIndex((own) => own.some(isSinglePoint));
+  const followers = new Set(firstSinglePoint < 0 ? [] : problems.slice(firstSinglePoint));
+  const patterns = groupBy(problems, (own) => patternOf(own, followers.has(own)));
+  return [...patterns.values()].flatMap((own) => toEntry(own.toSorted(byRank)));
 });
 
 /** Returns an entry's risks as the report has them, with one for each member of a set. */
@@ -107,12 +110,12 @@ export function problemOf(risk: Risk): string | Risk {
 }
 
 /** Returns a key that's shared by one kind of problem in different components, such as a missing spare. */
-function patternOf(problem: readonly Risk[]): string | Risk | undefined {
+function patternOf(problem: readonly Risk[], followsSinglePoint: boolean): string | Risk | undefined {
   const [first] = problem;
   if (first === undefined || first.topic !== undefined) return first;
   if (first.isNextLimit) return "next limit";
-  // A managed service is as serious as a single point of failure if it's down far longer than one.
-  const isRaised = first.singlePointOfFailure !== undefined && first.severity === "high";
+  // A managed service's equally serious outage can join the single points of failure, but never hides them behind it.
+  const isRaised = followsSinglePoint && first.singlePointOfFailure !== undefined && first.severity === "high";
   return isRaised || problem.some(isSinglePoint)
     ? "single point"
     : `${first.rule} ${first.outageUnderLoad === undefined}`;
@@ -149,6 +152,11 @@ export const isSinglePoint = ({ singlePointOfFailure: outage }: Risk): boolean =
 /** Returns the single points of failure. Equal members of a set count as one. */
 export function singlePointsIn(risks: readonly Risk[]): readonly MergedRisk[] {
   return mergeSets(risks.filter(isSinglePoint));
+}
+
+/** Returns the outages that would be single points of failure if the user ran the component. */
+export function managedOutagesIn(risks: readonly Risk[]): readonly MergedRisk[] {
+  return mergeSets(risks.filter(({ singlePointOfFailure: outage }) => outage?.isManaged));
 }
 
 export function singlePointName(design: Design, { merged, set, at: [id = ""] }: MergedRisk): string {

@@ -1,10 +1,11 @@
 import { X } from "lucide-react";
-import { memo, type ReactElement, useEffect, useRef, useState } from "react";
+import { memo, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { formatSimilar } from "#src/analysis/risks/entry-text.ts";
 import {
   listedRisks,
+  managedOutagesIn,
   membersOf,
   problemOf,
   type RiskEntry,
@@ -132,18 +133,21 @@ function SinglePoints({ findings }: { readonly findings: readonly Risk[] }): Rea
   const session = useSessionCommands();
   const design = useDesign();
   const points = singlePointsIn(openRisks(findings));
+  const managed = managedOutagesIn(openRisks(findings));
   const { rows, more } = usePagedRows(points, pageSize);
+  const linkTo = (risk: MergedRisk): ReactElement => (
+    <PaneLink key={findingKey(risk)} onClick={() => showRisk(session, risk)}>
+      {singlePointName(design, risk)}
+    </PaneLink>
+  );
   return (
     <PaneSection id="spofs" count={points.length}>
       <div className={styles["names"]}>
         {points.length === 0 ? <NoRisksNote>{describeNoSinglePoints(findings)}</NoRisksNote> : null}
-        {rows.map((risk) => (
-          <PaneLink key={findingKey(risk)} onClick={() => showRisk(session, risk)}>
-            {singlePointName(design, risk)}
-          </PaneLink>
-        ))}
+        {rows.map(linkTo)}
         {more}
       </div>
+      <UncountedNames label="Managed, not counted">{managed.map(linkTo)}</UncountedNames>
       {findings.some(isOverload) ? null : <ToleratedOutages />}
     </PaneSection>
   );
@@ -246,31 +250,43 @@ const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Merge
   );
 });
 
-const maxRows = 2;
+interface UncountedNamesProps {
+  readonly label: string;
+  readonly children: readonly ReactNode[];
+}
 
-/** Explains why a cache with one instance isn't listed as a single point of failure. */
+/** Components that a reader would expect among the single points of failure, labeled with why they aren't. */
+function UncountedNames({ label, children }: UncountedNamesProps) {
+  if (children.length === 0) return null;
+  return (
+    <div className={styles["names"]}>
+      <span className={styles["reason"]}>{label}:</span>
+      {children}
+    </div>
+  );
+}
+
+/** Lists the caches that have no replica, and whose outage fails no requests. */
 function ToleratedOutages() {
+  const session = useSessionCommands();
+  const design = useDesign();
   const findings = useUi(findingsSlice);
   const ids = useSession(
     useShallow(({ report }) =>
-      report === null || findings.length === 0 ? [] : toleratedCacheOutages(report, findings).slice(0, maxRows),
+      report === null || findings.length === 0 ? [] : toleratedCacheOutages(report, findings),
     ),
   );
-  return ids.map((id) => <ToleratedOutage key={id} id={id} />);
-}
-
-function ToleratedOutage({ id }: { readonly id: string }) {
-  const session = useSessionCommands();
-  const name = useSession(({ design }) => nodeName(design, id));
   return (
-    <p className={styles["remark"]}>
-      <span>Requests survive an outage of {isolateRtl(name)}.</span>
-      <PaneLink
-        aria-label={`What if it fails: ${name}`}
-        onClick={() => showFailure(session, [{ type: "down", target: id }])}
-      >
-        What if it fails
-      </PaneLink>
-    </p>
+    <UncountedNames label="Outage tolerated">
+      {ids.map((id) => (
+        <PaneLink
+          key={id}
+          aria-label={`What if it fails: ${nodeName(design, id)}`}
+          onClick={() => showFailure(session, [{ type: "down", target: id }])}
+        >
+          {nodeName(design, id)}
+        </PaneLink>
+      ))}
+    </UncountedNames>
   );
 }

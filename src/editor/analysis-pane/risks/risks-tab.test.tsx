@@ -64,6 +64,13 @@ test("lists the problems that Hachyderm's operators reported, by severity", asyn
   );
 });
 
+test("labels the components that don't count as single points of failure", async () => {
+  await renderEditor(sketchFrom("users reads 90/s writes 9/s -> api x3 -> redis x1, postgres x1, stripe"));
+  await click("tab", /^Risks/);
+  const section = await openSection("Single points of failure");
+  await expectText(section, /1\s*PostgreSQL\s*Managed, not counted:\s*Stripe\s*Outage tolerated:\s*Redis$/);
+});
+
 test("drawn shards have one risk, and accepting it accepts that of each shard", async () => {
   await renderEditor(sketchFrom("users 10k/s -> api -> shard 1, shard 2, shard 3"));
   await click("tab", /^Risks/);

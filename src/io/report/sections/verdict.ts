@@ -11,7 +11,7 @@ import {
 } from "#src/analysis/metrics/text/format-verdict.ts";
 import { formatLeadText, leadRowCount, leadSentence } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatSloRange, sloOutlook } from "#src/analysis/metrics/text/likely-text.ts";
-import { singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
+import { managedOutagesIn, singlePointName, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { openRisks } from "#src/analysis/risks/open-risks.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
@@ -134,7 +134,12 @@ function singlePointWarning({
   if (listed.length === 0) return {};
   const names = listed.map((risk) => truncateToWidth(singlePointName(design, risk), { size: fontSizes.note }, 110));
   const isSevere = open.some(({ severity }) => severity === "critical" || severity === "high");
-  const others = listed === open && accepted.length > 0 ? ` Excludes ${accepted.length} accepted.` : "";
+  const managedCount = managedOutagesIn(openRisks(report.risks)).length;
+  const excluded = [
+    listed === open && accepted.length > 0 && `${accepted.length} accepted`,
+    managedCount > 0 && formatQuantity(managedCount, "managed service"),
+  ];
+  const others = excluded.some(Boolean) ? ` Excludes ${joinNonEmpty(excluded, " and ")}.` : "";
   return {
     warning: {
       tone: open.length === 0 ? "info" : isSevere ? "missed" : "near",
