@@ -7,6 +7,8 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { client, type DesignText, present, reportOf, serves } from "../models/design-reports.ts";
 import { sampleOf } from "../support/sample-size.ts";
+import { sketchFrom } from "../support/sketches.ts";
+import { solve } from "../support/solved-state.ts";
 
 /** Seconds in a 730-hour month. */
 const month = 2_628_000;
@@ -114,6 +116,22 @@ describe("monthly cost matches a manual calculation", () => {
     expect(more?.setting).toBe("standbys");
     expect(more?.monthlyCost).toBeCloseTo(4 * 730 * 0.0693 + 500 * 0.17, 6);
   });
+});
+
+it("prices one more replica on every shard", () => {
+  const reportWith = (replicas: number) =>
+    solve(
+      sketchFrom(`users reads 90/s writes 9/s -> api x3
+        Orders (postgres, 4 shards, 1 standby)
+        Copy x${replicas} (read replica)
+        api -> Orders: writes
+        api -> Copy: reads
+        Orders => Copy`),
+    ).report;
+  const before = reportWith(2);
+  const added = Number(reportWith(3).cost.monthlyTotal) - Number(before.cost.monthlyTotal);
+  expect(added).toBeGreaterThan(100);
+  expect(before.outages.improvements.find(({ node }) => node === "copy")?.monthlyCost).toBeCloseTo(added);
 });
 
 describe("the budget", () => {

@@ -15,12 +15,8 @@ test("the outage appendix shows each cause of downtime and its duration", async 
   expect(text).toContain("| Region eu-west | 16% | 12 min |");
 });
 
-test("suggested improvements add redundancy that the design controls, and exclude services with an SLA", async () => {
-  const text = await textOf("photo-sharing");
-  expect(text).toContain("| Photo storage | 32% | 53 min |");
-  const improvements = text.slice(text.indexOf("Improvements, best value first"));
-  expect(improvements).toMatch(/\| Photos DB\. 2 standbys \| [\d.]+ s \| \$[\d,]+ \|/);
-  expect(improvements).not.toContain("Photo storage");
+test("the causes of downtime include a service with an SLA", async () => {
+  expect(await textOf("photo-sharing")).toContain("| Photo storage | 32% | 53 min |");
 });
 
 test("the outage appendix is omitted if the design has no journey", () => {

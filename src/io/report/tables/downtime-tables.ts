@@ -1,13 +1,7 @@
-import { improvementMetrics } from "#src/analysis/metrics/definitions/improvement-metrics.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import { formatAmount } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { cutSetMetrics, designOutageMetrics, outageMetrics } from "#src/analysis/metrics/definitions/outage-metrics.ts";
-import {
-  availabilityCaveat,
-  describeCutSet,
-  formatImprovementUnits,
-  sortByCostEffectiveness,
-} from "#src/analysis/metrics/text/availability-text.ts";
+import { availabilityCaveat, describeCutSet } from "#src/analysis/metrics/text/availability-text.ts";
 import { formatOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
 import { journeyLabel, journeyPhrase, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
@@ -20,22 +14,16 @@ import { dayMs } from "#src/core/util/time-units.ts";
 import { type Blocks, caption } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
-import { factTable, metricCells, nodeCell, type TableRow, titledTable } from "./data-table.ts";
+import { factTable, metricCells, type TableRow, titledTable } from "./data-table.ts";
 
-const maxRows = 10;
 /** Causes with a smaller fraction of the downtime are omitted. */
 const minDowntimeFraction = 0.0001;
-/** Improvements that save less than one second per year are omitted. */
-const minSavedMinutes = 1 / 60;
 
 type Context = Pick<ReportContext, "design" | "report">;
 
-/**
- * Shows downtime per journey, its causes, and the most cost-effective improvements. The causes are those of `journey`,
- * or else of the whole design.
- */
+/** Shows downtime per journey, and its causes. The causes are those of `journey`, or else of the whole design. */
 export function downtimeTables(context: Context, journey?: JourneyReport): Blocks {
-  const { design, report } = context;
+  const { report } = context;
   if (report.journeys.length === 0) return [];
   const { columns } = metricCells(designOutageMetrics, report.outages, { of: "outages", id: null });
   return [
@@ -50,20 +38,6 @@ export function downtimeTables(context: Context, journey?: JourneyReport): Block
       availabilityCaveat,
     ),
     ...cutSetTable(context, journey),
-    ...titledTable(
-      "Improvements, best value first",
-      sortByCostEffectiveness(report.outages.improvements)
-        .filter(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minSavedMinutes)
-
-        .slice(0, maxRows)
-        .map((row) => ({
-          Component: nodeCell(design, [row.node], formatImprovementUnits(row)),
-          ...metricCells(improvementMetrics, row, { of: "improvement", id: row.node }).columns(
-            "downtimeSavedMinutesPerYear",
-            "monthlyCost",
-          ),
-        })),
-    ),
   ];
 }
 

@@ -2,9 +2,11 @@ import type { CompiledDesign } from "#src/analysis/compile/compile-design.ts";
 import { serverDemandOf } from "#src/analysis/compile/demand.ts";
 import { quotaUtilization } from "#src/analysis/compile/link/rate-limits.ts";
 import { peakFactorOf } from "#src/analysis/compile/peak-rates.ts";
+import { isShardReplica } from "#src/analysis/compile/resolve/replica-sets.ts";
 import type { ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
+import { shardsIn } from "#src/core/component-api/sharding.ts";
 import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Demand, StationDemand } from "#src/core/engine/model/demand.ts";
@@ -129,8 +131,10 @@ export function costsAt(
       if (found === undefined || found.node.node.monthlyCost !== undefined) return null;
       const { node, month } = found;
       const rawSettings = { ...node.node.settings, [setting]: count };
-      const upgradedUsage = setting === "instances" ? { ...month, instances: Math.max(month.instances, count) } : month;
-      const after = sumCosts(costOfMonth({ ...node, rawSettings }, upgradedUsage));
+      // A replica's count is per shard of its primary.
+      const shards = isShardReplica(node) ? shardsIn(node.kind.id, node.settings) : 1;
+      const instances = setting === "instances" ? Math.max(month.instances, count * shards) : month.instances;
+      const after = sumCosts(costOfMonth({ ...node, rawSettings }, { ...month, instances }));
       const before = sumCosts(listNodeItems[node.index] ?? []);
       return after === null || before === null ? null : after - before;
     },
