@@ -86,6 +86,11 @@ test("names a connected client that sends nothing", () => {
   expect(leadOf(sketch("admins 5/s -> api\ncustomers"))).not.toContain("No traffic");
 });
 
+test("doesn't call a primary without writes a source of traffic", () => {
+  const text = "users reads 50/s -> api -> Flights replica (read replica)\nFlights DB (postgres) => Flights replica";
+  expect(leadOf(sketch(text))).not.toContain("No traffic comes from");
+});
+
 test.each(["fans 1/s -> api", "api -> db", "api 1/s", "fans 1/s -> api\nusers ..> api"])(
   "fails if a client's traffic goes nowhere beside %j",
   (rest) => {

@@ -22,7 +22,9 @@ export function describeMissingTraffic(design: Design, report: HeadlineReport): 
 /** Names the clients, and the typed or drawn components without a caller, whose connections carry nothing. */
 function describeSilentCallers(design: Design, unreached: readonly string[]): string | null {
   const calls = [...design.edges.values()].filter(({ drawnOnly }) => !drawnOnly);
-  const callers = new Set(calls.map(({ source }) => source));
+  // A primary without writes has nothing to replicate, which isn't missing traffic.
+  const requests = calls.filter(({ settings }) => settings?.["mode"] !== "replication");
+  const callers = new Set(requests.map(({ source }) => source));
   const called = new Set(calls.map(({ target }) => target));
   const senders = new Set(journeySources(design));
   const silent = lookUpAll(design.nodes, [...callers]).filter(({ id, kind, from }) =>
