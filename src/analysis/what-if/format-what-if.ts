@@ -126,17 +126,20 @@ const levelLabels = { lost: "outage", degraded: "degraded", brief: "brief errors
 export function formatOutageErrors(consequence: Consequence): readonly string[] {
   const { journeys, after, transition: brief = consequence.interruption } = consequence;
   if (journeys.some(isWorse)) return [formatOutcome(after)];
-  if (brief === null) return consequence.verdict === "degraded" ? [formatDegradation(consequence)] : [];
+  if (brief === null) return consequence.verdict === "degraded" ? formatDegradation(consequence) : [];
   const worst = formatOutcome((maxBy(brief.phases ?? [], addedHarmPerSecond) ?? brief).after);
   return [brief.phases ? `up to ${worst}` : worst, `for ${formatDurationMs(brief.lastsMs)}`];
 }
 
-function formatDegradation({ backlogs, dropped, journeys, fallbacks, goneWithout }: Consequence): string {
-  if (dropped.length > 0 || backlogs.some((each) => each.runsOutOfAttempts)) return "Messages fail";
+function formatDegradation(consequence: Consequence): readonly string[] {
+  const { loss, backlogs, dropped, journeys, fallbacks, goneWithout } = consequence;
+  if (dropped.length > 0 || backlogs.some((each) => each.runsOutOfAttempts)) return ["Messages fail"];
   const largest = maxBy(backlogs, ({ messages }) => messages ?? 0);
-  if (largest) return largest.messages ? `${formatCount(Math.ceil(largest.messages))} messages wait` : "Messages wait";
-  if (journeys.length > 0) return "SLO missed";
-  return fallbacks.length + goneWithout.length > 0 ? "Calls fall back" : "Writes are lost";
+  if (largest?.messages)
+    return [`${formatCount(Math.ceil(largest.messages))} messages wait`, `after ${formatDurationMs(loss.repairMs)}`];
+  if (largest) return ["Messages wait"];
+  if (journeys.length > 0) return ["SLO missed"];
+  return [fallbacks.length + goneWithout.length > 0 ? "Calls fall back" : "Writes are lost"];
 }
 
 /** Describes an outage's impact as a list of sentences, most severe first. */

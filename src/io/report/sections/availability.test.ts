@@ -23,7 +23,10 @@ test("brief errors get a row, also those of a zone, and aren't called harmless",
 test("a degraded outage without errors shows its backlog", () => {
   const { whatIf } = contextWithOutages(sketchFrom("users writes 100/s -> sqs -> worker -> mysql"));
   const rows = whatIf?.consequences.filter(({ loss }) => loss.target === "mysql");
-  expect(rows?.flatMap(formatOutageErrors)).toEqual(["360,000 messages wait"]);
+  expect(rows?.flatMap(formatOutageErrors)).toEqual([
+    "360,000 messages wait",
+    expect.stringMatching(/^after 60\smin$/),
+  ]);
 });
 
 test("the illustrated failure is a harmful one, and not the busiest tolerated one", () => {
