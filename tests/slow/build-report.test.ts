@@ -87,7 +87,7 @@ describe("the report's scaling plan", () => {
     const text = reportMarkdown(context);
     expect(sectionOf(context)).toMatch(/Scales \d+ components, including /);
     expect(reportMarkdown(context, full)).toMatch(/Total traffic \| p99 latency \|.*\| rare users/is);
-    expect(text).toMatch(/Measure next:.* Set this input/);
+    expect(text).toMatch(/Measure next:\*\* [^.]+\.\n/);
   });
 
   test("names every type of change in a step, and gives only the largest one's trade-off", () => {

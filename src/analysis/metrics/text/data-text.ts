@@ -28,11 +28,11 @@ export function suggestRecoveryStrategy(recovery: RecoveryReport): string | null
   const other = recoveryStrategies[cheapestEnough].costClass;
   const isMissed = meetsTime === false || meetsLoss === false;
   if (isMissed ? other <= costClass : !isStated || other >= costClass) return null;
-  return `${recoveryStrategyTitles[cheapestEnough]} can ${isMissed ? "" : "also "}meet the RTO and RPO, at cost tier ${other} of ${maxCostClass}`;
+  const title = recoveryStrategyTitles[cheapestEnough];
+  return isMissed
+    ? `${title} can meet the RTO and RPO, but costs more`
+    : `${title} can also meet the RTO and RPO, and costs less`;
 }
-
-/** The highest cost tier, which duplicates everything. */
-export const maxCostClass = 4;
 
 export const growthLimitTitles: Readonly<Record<GrowthLimitReport["resource"], string>> = {
   disk: "Disk",

@@ -269,13 +269,9 @@ function describeInput(input: RankedInput): string {
  * Says how to set an input. `calibrator` names the command or tool that calibrates a design, and `label` replaces the
  * input's location in the design file.
  */
-export function describeHowToSet(
-  { of, id, members, setting, basis, unit }: RankedInput,
-  calibrator: string,
-  label?: string,
-): string {
+function describeHowToSet({ of, id, members, setting, basis, unit }: RankedInput, calibrator: string): string {
   const owners = members ? `nodes ${joinWithAnd(members.map((member) => `"${member}"`))}` : `${of} "${id}"`;
-  const location = label ?? `${setting} in ${of === "requirements" ? "the requirements" : owners}`;
+  const location = `${setting} in ${of === "requirements" ? "the requirements" : owners}`;
   if (basis === "calibrated") return `To narrow ${location}, add measurements with ${calibrator}.`;
   // Calibration fits only the latencies and capacities of components.
   const isFittable = of === "node" && (unit === "ms" || unit === "per second");

@@ -3,12 +3,7 @@ import { groupGuesses, reportGuesses } from "#src/analysis/assumptions/report-gu
 import { availabilityCaveat } from "#src/analysis/metrics/text/availability-text.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
-import {
-  describeHowToSet,
-  formatInputRange,
-  likelyMetricNames,
-  likelyRangeDefinition,
-} from "#src/analysis/metrics/text/likely-text.ts";
+import { formatInputRange, likelyMetricNames, likelyRangeDefinition } from "#src/analysis/metrics/text/likely-text.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
@@ -47,7 +42,7 @@ export function assumptionSection(context: ReportContext, limit: RowLimit): Bloc
       [
         ["Not set in the design", 165],
         ["Assumed", 95],
-        ["Why it matters", 250],
+        ["Effect or reason", 250],
       ],
       shownGuesses.map(({ subject, label, effect, reason, changesVerdict }) => [
         subject,
@@ -73,7 +68,7 @@ function inputBlocks(inputs: readonly RankedInput[]): Blocks {
   const [next] = inputs;
   if (next === undefined) return [];
   return [
-    ...text(strong("Measure next:"), ` ${next.title}. ${describeHowToSet(next, "plimsoll calibrate", "this input")}`),
+    ...text(strong("Measure next:"), ` ${next.title}.`),
     ...sizedTable(
       [
         ["Input to measure", 135],

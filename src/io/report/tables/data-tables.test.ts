@@ -21,7 +21,8 @@ test("the data section shows the impact of a region outage, and which reads can 
 test("the data section names the recovery strategy that the RTO and RPO require", async () => {
   const design = await templateDesign("three-tier-vpc");
   const text = textOf({ ...design, requirements: { ...design.requirements, recoveryTimeObjectiveMs: 120_000 } });
-  expect(text).toContain(" Active-active can meet the RTO and RPO, at cost tier 4 of 4 |");
+  expect(text).toContain(" Active-active can meet the RTO and RPO, but costs more |");
+  expect(text).not.toMatch(/cost tier/i);
 });
 
 test("the data section shows the data loss if a write-behind cache crashes", () => {

@@ -12,7 +12,6 @@ import {
   describePartitionBehavior,
   describeTolerance,
   growthLimitTitles,
-  maxCostClass,
   missingSettingTitles,
   recoveryStrategyTitles,
   splitBrainDescriptions,
@@ -108,7 +107,7 @@ function formatLostWrites(count: number | null): string {
 }
 
 function recoveryRow(design: Design, recovery: RecoveryReport): TableRow {
-  const { region, strategy, costClass } = recovery;
+  const { region, strategy } = recovery;
   const { cell } = metricCells(recoveryMetrics, recovery, { of: "recovery", id: region });
   const rangeCell = (name: "downMs" | "lossMs", unknown: string): RichCell => {
     const range = recovery[name];
@@ -132,7 +131,6 @@ function recoveryRow(design: Design, recovery: RecoveryReport): TableRow {
       recovery.meetsLoss,
       "RPO",
     ),
-    "Cost tier": cell("costClass", { text: `${costClass} of ${maxCostClass}` }),
   };
 }
 
