@@ -118,3 +118,11 @@ test("a drill or a goal starts on the latest design, or on the chosen one", asyn
   await click("button", "Set a goal");
   expect(onGoal).toHaveBeenCalledExactlyOnceWith("chat");
 });
+
+test("the design of an unfinished interview isn't offered for a goal", async () => {
+  const running = { recording: await startRecording("chat"), me: "candidate", boardId: "shop", elapsedMs: 0 };
+  const { onGoal } = await openPractice([running]);
+  await userEvent.click(screen.getByText("Five-minute practice"));
+  await click("button", "Set a goal");
+  expect(onGoal).toHaveBeenCalledExactlyOnceWith("chat");
+});

@@ -44,10 +44,12 @@ export function PracticeOverview(props: PracticeOverviewProps): ReactElement {
       onStart={(id) => start(id, preferences)}
     />
   );
+  // The design of an unfinished interview opens as that interview, which has no drills or goals.
+  const ownDesigns = props.designs.filter(({ id }) => !interviews.some(({ boardId }) => boardId === id));
   const lessons = (
     <>
       <LessonList lessonHrefOf={props.lessonHrefOf} />
-      <OwnDesignPractice designs={props.designs} onDrill={props.onDrill} onGoal={props.onGoal} />
+      <OwnDesignPractice designs={ownDesigns} onDrill={props.onDrill} onGoal={props.onGoal} />
     </>
   );
   return (
