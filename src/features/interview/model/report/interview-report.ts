@@ -116,7 +116,7 @@ export function buildInterviewReport({
   };
 }
 
-/** Lists the values that the diagram's metrics rest on, and that the candidate didn't draw. */
+/** Lists the values that the diagram's metrics depend on, and that the candidate didn't draw. */
 function describeAssumptions({ design, sketch }: AnalyzedDesign): string {
   const idsWith = (test: (node: DesignNode) => boolean) => idsOf([...design.nodes.values()].filter(test));
   const isBatched = (edge: DesignEdge | undefined): boolean => edge?.settings?.["batch"] !== undefined;

@@ -42,14 +42,14 @@ test("a question without an answer key stays one event", () => {
 });
 
 test("a failure's repair and expected outcome arrive only with its key", () => {
-  const ball = required(before.question.curveBalls[0], "failure");
-  const idea = required(ball.repair, "repair").idea;
-  const thrown = appendSteps(before, ...splitAnswerKey({ type: "curve-ball", ball, effects: [] }));
+  const curveball = required(before.question.curveBalls[0], "failure");
+  const idea = required(curveball.repair, "repair").idea;
+  const thrown = appendSteps(before, ...splitAnswerKey({ type: "curve-ball", ball: curveball, effects: [] }));
   const sent = thrown.events.filter((event) => !isAnswerKey(event));
   expect(JSON.stringify(sent)).not.toContain(idea);
   expect(JSON.stringify(sent)).not.toContain('"outcome"');
-  expect(roundOf(sent).curveballs.get(ball.id)?.curveball.journey).toBe(ball.journey);
-  expect(roundOf(thrown.events).curveballs.get(ball.id)).toMatchObject({ curveball: ball, endedAtMs: null });
+  expect(roundOf(sent).curveballs.get(curveball.id)?.curveball.journey).toBe(curveball.journey);
+  expect(roundOf(thrown.events).curveballs.get(curveball.id)).toMatchObject({ curveball, endedAtMs: null });
   for (const lines of [transcriptOf(thrown), buildTimelineEntries(thrown)])
-    expect(lines.filter(({ text }) => text === ball.says)).toHaveLength(1);
+    expect(lines.filter(({ text }) => text === curveball.says)).toHaveLength(1);
 });

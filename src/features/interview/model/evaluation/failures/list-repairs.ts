@@ -34,7 +34,7 @@ export function listRepairs(design: Design, failure: TargetedCurveball, path: Jo
   const calls = incoming.filter(({ source }) => (isWaitedFor ? path.nodes : nodesOn(path)).includes(source));
   const outage = { ...failure, design, path, failed, first, names: joinWithAnd(nodeNames(design, ids)), calls };
   // Only a question's author knows that a caller can do without the answer. If the reference design also waits
-  // for a charge, a queue would confirm orders that nobody has paid for.
+  // for a charge, a queue would confirm unpaid orders.
   const referenceWaits = failure.curveball.outcome === "fails" && first.kind === "payment-provider";
   const prefersBackup = isWaitedFor && (isGeneric(failure.curveball) || referenceWaits);
   const last = prefersBackup ? [backUp(outage), ...defer(outage)] : [...defer(outage), backUp(outage)];
