@@ -253,6 +253,8 @@ export interface AnalysedPart {
   readonly utilization: number;
   /** The request rate if no component ran out of capacity. */
   readonly demandPerSecond: number;
+  /** For a drawn replica, the part of its request rate that is its primary's writes. */
+  readonly replicatedWritesPerSecond?: number | undefined;
   /** Demand divided by capacity, which the editor, the CLI, and reports show as utilization. */
   readonly demandUtilization: number;
   /** ID of the overloaded component that this one's threads or connections wait for. */

@@ -46,6 +46,7 @@ const nonMetrics = {
   "nodes[].partitions": "follows from the component's settings",
   "nodes[].readsPerSecond": "included in the arrivals of a replica set",
   "nodes[].readDemandPerSecond": "included in the demand of a replica set",
+  "nodes[].replicatedWritesPerSecond": "included in the demand of a drawn replica",
   "data.sharding[].perShard[].index": "identifies the shard",
   "data.sharding[].perShard[].count": "identifies the shards",
   "data.sharding[].perShard[].replicas": "set in the design",

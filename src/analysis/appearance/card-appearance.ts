@@ -1,4 +1,5 @@
 import { withoutReplacedStandbys } from "#src/analysis/compile/resolve/replica-topology.ts";
+import { describeReplicaTraffic } from "#src/analysis/metrics/text/replica-traffic.ts";
 import { type LoadState, loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import {
   formatHitRate,
@@ -50,6 +51,8 @@ export interface CardAppearance {
   readonly count?: string | undefined;
   /** Such as "3 zones". Empty unless the model spreads the component's machines. */
   readonly zones?: string;
+  /** Qualifies the numbers: "auto-sized", or the writes in a replica's rate. It follows the subtitle if it fits. */
+  readonly note?: string;
   /** The entities that a store holds, from `dataLineOf`. */
   readonly data?: string;
   readonly category: CardCategory;
@@ -94,7 +97,14 @@ interface CardInputs {
   readonly blockerName?: string | undefined;
 }
 
-export const noMetrics = { throughput: null, status: null, bar: null, shardBars: null, isBlocked: false } as const;
+export const noMetrics = {
+  throughput: null,
+  status: null,
+  bar: null,
+  shardBars: null,
+  note: "",
+  isBlocked: false,
+} as const;
 
 export const unknownLimit: CardMetric = { value: "Limit", label: "unknown", state: "ok" };
 
@@ -142,11 +152,12 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
   const throughput = throughputMetric(metrics.demandPerSecond, facts.rateNoun);
-  const flowing: CardAppearance = { ...card, throughput, ...flagsOf(metrics) };
+  const note = metrics.autoSized ? "auto-sized" : (describeReplicaTraffic(metrics)?.writes ?? "");
+  const flowing: CardAppearance = { ...card, throughput, note, ...flagsOf(metrics) };
   if (card.isSource || flowing.isIdle) return flowing;
   if (metrics.blockedBy !== undefined) {
     const blocker = inputs.blockerName ?? "a dependency";
-    return { ...blockedAppearance(flowing, blocker), subtitle: `Waits for ${blocker}`, zones: "" };
+    return { ...blockedAppearance(flowing, blocker), subtitle: `Waits for ${blocker}`, zones: "", note: "" };
   }
   if (metrics.capacityPerSecond === null)
     return metrics.isLimitUnknown ? { ...flowing, status: unknownLimit } : flowing;
@@ -247,7 +258,7 @@ function withoutDefaults(caption: string): string {
 
 /** Replaces both forms of the caption with a change, such as "2 instances down". */
 export function withCaption(card: CardAppearance, caption: string): CardAppearance {
-  return { ...card, caption, subtitle: caption, zones: "" };
+  return { ...card, caption, subtitle: caption, zones: "", note: "" };
 }
 
 function cardCaption(node: DesignNode, kind: ComponentKind, { facts, metrics, reportFacts }: CardInputs): string {

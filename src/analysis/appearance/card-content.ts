@@ -84,7 +84,7 @@ export function layoutCard(card: CardText, size: Size, options: NameOptions): Ca
   const countLine = name.lines.findIndex((line) => left + textWidth(line, name.fontSize, 600) + countGap <= countLeft);
   const isCountBeside = countWidth > 0 && (isStacked || countLine >= 0);
   const subtitle = isCountBeside ? card.subtitle : joinNonEmpty([card.count, card.subtitle], ", ");
-  const caption = layoutCaption({ subtitle, zones: card.zones }, name, options, captionSpace);
+  const caption = layoutCaption({ subtitle, zones: card.zones, note: card.note }, name, options, captionSpace);
   const textHeight = usedHeight + (caption === "" ? 0 : captionHeight);
   const headerHeight = cardScales[level].headerHeight + extraHeight + headerPadding[level];
   const middle = (isSketch ? height : headerHeight) / 2;

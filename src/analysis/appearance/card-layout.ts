@@ -195,6 +195,7 @@ function fitName(name: string, groups: NameStyles, space: Size): Omit<NameLayout
 export interface CaptionSource {
   readonly subtitle: string;
   readonly zones?: string | undefined;
+  readonly note?: string | undefined;
 }
 
 interface CaptionSpace {
@@ -205,7 +206,7 @@ interface CaptionSpace {
 
 /** Returns the line below the name. The card's numbers outrank it, so it's empty if the name leaves no space. */
 export function layoutCaption(
-  { subtitle, zones = "" }: CaptionSource,
+  { subtitle, zones = "", note = "" }: CaptionSource,
   { lines }: NameLayout,
   { level, isSketch }: NameOptions,
   { width, hasLine }: CaptionSpace = { width: captionWidth },
@@ -213,7 +214,7 @@ export function layoutCaption(
   const maxNameLines = isSketch ? (level === "whole" ? 3 : 2) : 1;
   const repeatsName = subtitle.toLowerCase() === lines.join(" ").toLowerCase();
   if (!hasMetricText(level) || repeatsName || !(hasLine ?? lines.length <= maxNameLines)) return "";
-  return fitCaption(joinClauses(subtitle, zones), cardScales[level].fontSize, width);
+  return fitCaption(joinClauses(subtitle, zones, note), cardScales[level].fontSize, width);
 }
 
 /** Drops clauses from the end of a caption until it fits on one line. */

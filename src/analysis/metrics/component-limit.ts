@@ -17,6 +17,8 @@ export interface ComponentLimit {
   readonly subject: Subject;
   /** For each member. */
   readonly demandPerSecond: number;
+  /** The part of a replica's demand that its primary sends. */
+  readonly replicatedWritesPerSecond: number | undefined;
   /** For each member. Null if it has no limit of its own. */
   readonly capacityPerSecond: number | null;
   /** `limitBasis` is set if the capacity is a rate limit. */
@@ -41,7 +43,7 @@ export function componentLimit(
 ): ComponentLimit {
   const row = required(findById(report.nodes, id), "component");
   const card = required(findById(withReplicaLoads(report.nodes), ownerId(id)), "component");
-  const { demandPerSecond, demandUtilization } = card;
+  const { demandPerSecond, replicatedWritesPerSecond, demandUtilization } = card;
   const { limitBasis, resources } = row;
   const point = report.breakingLoads.find(({ node }) => node === id);
   const connection = point?.edge == null ? undefined : point;
@@ -54,6 +56,7 @@ export function componentLimit(
     members,
     subject: subjectOfAll(design, members),
     demandPerSecond,
+    replicatedWritesPerSecond,
     capacityPerSecond: utilization > 0 && demandPerSecond > 0 ? demandPerSecond / utilization : null,
     limits: { ...(limitBasis && { limitBasis }), ...(resources && { resources }) },
     connection,

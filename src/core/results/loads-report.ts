@@ -12,6 +12,8 @@ export interface NodeDemand {
   readonly requestsPerSecond?: number | undefined;
   /** The reads in that demand, as requests. Set only for a database's replicas. */
   readonly readDemandPerSecond?: number;
+  /** For a drawn replica, the part of its request rate that is its primary's writes. */
+  readonly replicatedWritesPerSecond?: number | undefined;
   /** Demand divided by capacity, at the busiest instance. */
   readonly demandUtilization: number;
   /** Set if it's blocked: the ID of the overloaded or down component that it waits for. */

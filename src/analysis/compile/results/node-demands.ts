@@ -23,6 +23,7 @@ export type DemandMetrics = Pick<
   | "limitBasis"
   | "isLimitUnknown"
   | "readDemandPerSecond"
+  | "replicatedWritesPerSecond"
   | "requestsPerSecond"
 >;
 
@@ -53,8 +54,12 @@ export function nodeDemands(compiled: CompiledDesign, demand: Demand): readonly 
       (isShardReplica(node) ? scattered.has(node.index) : fansOutToInstances(compiled, node.index));
     const isUnchecked =
       isLimitUnknown(node.node, node.kind) && quotaReports(compiled, demand, node.index) === undefined;
+    const appliesWrites =
+      node.kind.role === "replica" && !isShardReplica(node) && (operations().writes[node.index] ?? 0) > 0;
+    const shownPerSecond = isFannedOut ? visitsPerSecond : demandPerSecond;
     return {
       demandPerSecond,
+      ...(appliesWrites && { replicatedWritesPerSecond: shownPerSecond - (operations().reads[node.index] ?? 0) }),
       ...(isFannedOut && { requestsPerSecond: visitsPerSecond }),
       capacityPerSecond: finiteOrNull(capacity),
       // Early rejections use no capacity.

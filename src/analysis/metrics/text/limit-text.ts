@@ -4,6 +4,7 @@ import { formatRate } from "#src/core/util/format.ts";
 import type { ComponentLimit } from "../component-limit.ts";
 import { startSentence } from "../equal-components.ts";
 import { introduceRateLimit } from "./format-verdict.ts";
+import { describeReplicaTraffic } from "./replica-traffic.ts";
 import { formatLimitingResource } from "./utilization-text.ts";
 
 /** A capacity as the answer shows it, for one member or for a whole set. */
@@ -36,7 +37,7 @@ export function overloadRow(row: ComponentLimit): OverloadRow {
 
 /** Example: "Each gets 1,000/s and handles", and then 5,600. */
 export function describeLoad(design: Design, row: ComponentLimit, subject = pronounOf(row)): LoadSentence {
-  const gets = `${subject} gets ${formatRate(row.demandPerSecond)}`;
+  const gets = `${subject} gets ${formatDemand(row)}`;
   const capacity = showCapacity(row, 1);
   return capacity === null ? { detail: `${gets}.` } : { detail: gets + introduceCapacity(design, row), capacity };
 }
@@ -46,7 +47,7 @@ export function describeOverload(design: Design, row: ComponentLimit): LoadSente
   const start = `${startSentence(row.subject, "is", "are")} overloaded`;
   const subject = `${start}: ${pronounOf(row).toLowerCase()}`;
   if (!isWithinCapacity(row)) return describeLoad(design, row, subject);
-  const gets = `${subject} gets ${formatRate(row.demandPerSecond)}`;
+  const gets = `${subject} gets ${formatDemand(row)}`;
   const capacity = row.limits.limitBasis && showCapacity(row, 1);
   if (capacity) return { detail: `${gets}, and bursts and retries exceed its limit of`, capacity };
   return { detail: `${gets}, and requests queue faster than they complete.` };
@@ -71,6 +72,10 @@ export function formatOverloadRow({ subject, demand, capacity }: OverloadRow): s
   return `${subject.name}, ${demand}${capacity === null ? "" : ` against a capacity of ${formatCapacity(capacity)}`}`;
 }
 
+function formatDemand(row: ComponentLimit): string {
+  return describeReplicaTraffic(row)?.full ?? formatRate(row.demandPerSecond);
+}
+
 function pronounOf({ members }: ComponentLimit): string {
   return members.length === 1 ? "It" : "Each";
 }
@@ -80,10 +85,13 @@ function isWithinCapacity({ demandPerSecond, capacityPerSecond }: ComponentLimit
   return capacityPerSecond === null || demandPerSecond < 0.999 * capacityPerSecond;
 }
 
-function introduceCapacity(design: Design, { limits, connection, isScaled }: ComponentLimit): string {
+function introduceCapacity(design: Design, row: ComponentLimit): string {
+  const { limits, connection, isScaled, replicatedWritesPerSecond } = row;
   if (isScaled) return " and can scale to";
   if (connection !== undefined) return ` and runs out of ${formatLimitingResource(design, connection)} at`;
-  return limits.limitBasis === undefined ? " and handles" : `, and ${introduceRateLimit(limits)}`;
+  if (limits.limitBasis !== undefined) return `, and ${introduceRateLimit(limits)}`;
+  // A write costs more than a read, so another replica changes the mix, and with it the capacity.
+  return replicatedWritesPerSecond === undefined ? " and handles" : ", and at that mix handles";
 }
 
 /** The capacity has the digits of the demand, so that their ratio is the utilization. It doesn't repeat "/s". */

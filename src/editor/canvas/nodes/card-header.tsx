@@ -17,6 +17,7 @@ interface CardHeaderProps extends Size {
   readonly caption: string;
   readonly subtitle: string;
   readonly zones?: string | undefined;
+  readonly note?: string | undefined;
   readonly data?: string | undefined;
   readonly count?: string | undefined;
   readonly level: NodeDetailLevel;

@@ -248,6 +248,7 @@ function Card(props: CardProps): ReactElement {
             caption={card.caption}
             subtitle={card.subtitle}
             zones={card.zones}
+            note={card.note}
             data={card.data}
             count={card.count}
             level={size}

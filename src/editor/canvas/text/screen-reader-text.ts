@@ -35,6 +35,8 @@ export function describeNodeForScreenReader(
       card.data && `holds ${card.data}`,
       utilization,
       throughput === null ? "" : `${throughput.value} ${throughput.label.replace(/^\w+\/s\b/, "per second")}`,
+      // The caption of an auto-sized component already says so.
+      kind.role === "replica" ? (card.note ?? "") : "",
       status === null || utilization !== ""
         ? ""
         : formatCardMetric({ ...status, label: status.fullLabel ?? status.label }),

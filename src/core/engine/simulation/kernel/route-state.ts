@@ -102,7 +102,7 @@ function fractionInRotation(edge: EdgeState): number {
   const node = edge.target;
   const station = node.mainStation;
   if (station === null || node.failedInstances === 0 || node.isDown) return 1;
-  // A failed instance takes nothing from a shared queue, so nobody has to detect it.
+  // A failed instance takes nothing from a shared queue, so callers need no detection.
   if (station.queueCount === 1) return 1 - node.failedInstances / node.instances;
   const proxied = edge.upstreamTarget;
   let count: number = 0;
