@@ -39,6 +39,11 @@ it("gives a single point of failure its own entry beside a vendor's longer outag
   expect(lines).toContainEqual(expect.stringMatching(/^Redis outage /));
 });
 
+it("doesn't give the downtime of any one shard as that of all", () => {
+  const { lines } = analyze("users 900/s -> api x3 -> shard 1, shard 2");
+  expect(lines).toContain("The two shards have no failover replica. At least one is down 4 h a year");
+});
+
 it.each([
   "users 100/s -> alb -> api x1 -> postgres x1, crm (external) 99.5%",
   "users 100/s -> api x3 -> postgres (3 shards)",

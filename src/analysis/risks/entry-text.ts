@@ -18,7 +18,8 @@ export function formatRiskDowntime(risk: MergedRisk): string {
   if (minutes === 0) return "";
   const duration = `${formatDowntime(minutes)} a year`;
   if (risk.singlePointOfFailure?.unit === "shard") return `A shard is down ${duration}`;
-  return risk.outageUnderLoad?.overloaded.length ? `Overloaded ${duration}` : `Down ${duration}`;
+  if (risk.outageUnderLoad?.overloaded.length) return `Overloaded ${duration}`;
+  return risk.merged ? `At least one is down ${duration}` : `Down ${duration}`;
 }
 
 /** Example: "Also: Chart DB, Auth". Empty if the entry has one problem. */
