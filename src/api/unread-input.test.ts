@@ -87,7 +87,9 @@ test("names a connected client that sends nothing", () => {
 });
 
 test("doesn't call a primary without writes a source of traffic", () => {
-  const text = "users reads 50/s -> api -> Flights replica (read replica)\nFlights DB (postgres) => Flights replica";
+  const text = `users reads 50/s -> lb -> gateway -> api -> search -> Flights replica (read replica)
+    api -> billing, profile, cart
+    Flights DB (postgres) => Flights replica`;
   expect(leadOf(sketch(text))).not.toContain("No traffic comes from");
 });
 
