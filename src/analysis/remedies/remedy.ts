@@ -59,7 +59,7 @@ export interface Remedy extends RemedyText {
   readonly remaining: number;
   /** The factor by which routine changes can grow the capacity before this one is due. Default 1. */
   readonly slack?: number;
-  /** The count of partitions, shards, or replicas that it sets. If several remedies set one count, the largest wins. */
+  /** The count of partitions, shards, replicas, or vCPUs that it sets. If several remedies set one, the largest wins. */
   readonly size?: number;
   /** Set if it splits a stream for a consumer. `split` leaves the consumer as it is. */
   readonly consumer?: { readonly ids: readonly string[]; readonly name: string; readonly split: Remedy };

@@ -10,6 +10,7 @@ import { formatActionCost, isApplicable, type RecommendedFix } from "#src/analys
 import { topActions } from "#src/analysis/advice/top-actions.ts";
 import { answerQuestion } from "#src/analysis/advice/what-if/answer-question.ts";
 import { harmlessFix } from "#src/analysis/fixes/evaluate-fix.ts";
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { applyFix } from "#src/analysis/risks/apply-fix.ts";
 import { isOverload, openRisks } from "#src/analysis/risks/open-risks.ts";
@@ -119,7 +120,8 @@ const cases = [
 ];
 
 test.each(cases)("a fix of $id has one title, price, and effect, which the editor gives", ({ open }) => {
-  const design = open();
+  // The editor, the CLI, and the library all update a file's product guesses before they analyze it.
+  const design = withCurrentProducts(open());
   const saturation = variantOf(design, 1).analysis.maxLoad() ?? 1;
   const violations = [0.5, 2].flatMap((multiple) =>
     Array.from(disagreements(design, multiple * saturation), (text) => `${multiple}× ${text}`),
@@ -129,6 +131,18 @@ test.each(cases)("a fix of $id has one title, price, and effect, which the edito
 
 test("the cases have fixes that appear in several views", () => {
   expect(tally.repeated).toBeGreaterThanOrEqual(cases.length);
+});
+
+test.each([
+  { type: "relational database", load: 4, machine: "32 vCPUs" },
+  { type: "aurora mysql, db.r6g.large", load: 1, machine: "db.r6g.2xlarge" },
+])("a primary and its replica move to $machine if only the replica needs that", ({ type, load, machine }) => {
+  const design = sketchFrom(`users reads 2500/s writes 1700/s -> posts (${type}) -> replica`);
+  const resizes = fixesInEveryView(solvedStateOf(design, { load })).filter(({ title }) => title.startsWith("Move"));
+  const titlesIn = (view: string) => unique(resizes.flatMap((fix) => (fix.view === view ? fix.title : [])));
+  expect(titlesIn("Risks")).toHaveLength(2);
+  expect(titlesIn("what-if")).toEqual([`Move Posts, with its replicas, to ${machine}`]);
+  expect([...disagreements(design, load)]).toEqual([]);
 });
 
 test("an overload gets Overview's fix if its own would overload another component", () => {

@@ -31,7 +31,13 @@ function mergeIfSameChange(next: CandidateFix, old: CandidateFix): CandidateFix 
     title: finalChange(remedies).title,
     change: { ...old.change, remedies },
   };
-  return withAgreedSettings(merged, [old, next], [old, next]);
+  // A machine's name has no order, so the fix with the larger size comes last.
+  const ordered = sizeOf(old) > sizeOf(next) ? [next, old] : [old, next];
+  return withAgreedSettings(merged, [old, next], ordered);
+}
+
+function sizeOf({ change }: CandidateFix): number {
+  return maxOf(change?.remedies ?? [], ({ size = 0 }) => size, 0);
 }
 
 /** Gives a fix the settings of `sources`, each with the largest or else the last value in `all`. */
