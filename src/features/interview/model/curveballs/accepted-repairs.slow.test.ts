@@ -49,7 +49,7 @@ test("a surge overloads no stateless component, even one with a typed count", ()
   const { marks = [], found } = recoveryOf(request, eventOf("final"));
   const overloaded = marks.filter(({ role }) => role === "cause").map(({ node }) => design.nodes.get(node)?.kind);
   expect(overloaded).not.toContain("service");
-  expect(marks).toContainEqual(expect.objectContaining({ node: "auth-service", role: null }));
+  expect(marks.findLast(({ node }) => node === "auth-service")?.label).toMatch(/^Scales to ×\d/);
   expect(`${eventOf("final").prediction?.text} ${found}`).not.toMatch(/\d instances|Auth service/);
 });
 
