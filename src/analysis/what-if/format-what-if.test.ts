@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { outcomeOf } from "#src/core/engine/model/journey-outcome.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { describeDataLoss, formatSlowestP99 } from "./format-what-if.ts";
+import { describeDataLoss } from "./format-recovery.ts";
+import { formatSlowestP99 } from "./format-what-if.ts";
 
 test.each([
   [0.146, "(less than 1 on average)"],

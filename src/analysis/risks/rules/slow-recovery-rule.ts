@@ -1,5 +1,5 @@
 import { slowRecoveryRuleId } from "#src/analysis/metrics/slow-recoveries.ts";
-import { describeRecoveryDelay } from "#src/analysis/what-if/format-what-if.ts";
+import { describeRecoveryDelay } from "#src/analysis/what-if/format-recovery.ts";
 import { listOutages, type Outage } from "#src/analysis/what-if/outage.ts";
 import type { Consequence, RecoveryDelay } from "#src/analysis/what-if/outage-impact-types.ts";
 import { zoneAvailability } from "#src/core/component-api/outage-settings.ts";

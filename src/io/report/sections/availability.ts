@@ -8,9 +8,9 @@ import { listResponses } from "#src/analysis/what-if/drill/describe-response.ts"
 import { userDrillAnswers } from "#src/analysis/what-if/drill/drill.ts";
 import { type OutageFacts, outageFacts } from "#src/analysis/what-if/drill/outage-facts.ts";
 import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
+import { describeDataLoss } from "#src/analysis/what-if/format-recovery.ts";
 import {
   describeBacklogs,
-  describeDataLoss,
   describeFallbacks,
   describeUserImpact,
   formatOutageName,

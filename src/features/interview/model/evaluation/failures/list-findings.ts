@@ -2,9 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { journeyVisits } from "#src/analysis/compile/entities/journey-visits.ts";
 import { writePathsOf } from "#src/analysis/compile/entities/write-paths.ts";
 import { countErrors, describeJourneyImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
+import { describeDataLoss } from "#src/analysis/what-if/format-recovery.ts";
 import {
   describeBacklogs,
-  describeDataLoss,
   describeFallbacks,
   describeLoadImpact,
   sentenceCase,
