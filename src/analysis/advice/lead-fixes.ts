@@ -22,7 +22,7 @@ import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { ascending, findById, joinNonEmpty, maxOf, runToEnd } from "#src/core/util/collections.ts";
+import { ascending, findById, joinNonEmpty, maxOf, runToEnd, unique } from "#src/core/util/collections.ts";
 import { formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -96,9 +96,10 @@ export function componentFixes(state: SolvedState, node: string): readonly Recom
   const rank = overloadedComponents(state.report).indexOf(node);
   if (rank === 0) return leadFixes(state);
   const own = bestReliefs(state, node).map((relief) => describeRelief(state, relief));
-  const [lead] = rank > 0 && own.length > 0 ? leadFixes(state) : [];
-  if (lead === undefined || !isApplicable(lead)) return own;
-  return [lead, ...own.filter(({ edit }) => !sameJson(edit, lead.edit))].slice(0, maxFixes);
+  const leads = rank > 0 && own.length > 0 ? leadFixes(state) : [];
+  // A title starts with the component that the search was for, so the same edit takes the lead fix's text.
+  const titled = own.map((fix) => leads.find(({ edit }) => sameJson(edit, fix.edit)) ?? fix);
+  return unique([...leads.slice(0, 1).filter(isApplicable), ...titled]).slice(0, maxFixes);
 }
 
 interface CheckedRelief extends EvaluatedFix<Relief> {

@@ -16,7 +16,7 @@ import { applyFix } from "#src/analysis/risks/apply-fix.ts";
 import { isOverload, openRisks } from "#src/analysis/risks/open-risks.ts";
 import { failureOf } from "#src/analysis/risks/risk-failure.ts";
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
-import { solvedStateOf } from "#src/api/solved-state.ts";
+import { solvedStateOf, solveWithoutRisks } from "#src/api/solved-state.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -143,6 +143,14 @@ test.each([
   expect(titlesIn("Risks")).toHaveLength(2);
   expect(titlesIn("what-if")).toEqual([`Move Posts, with its replicas, to ${machine}`]);
   expect([...disagreements(design, load)]).toEqual([]);
+});
+
+test("the inspector of a second overload uses the titles of Overview's later fixes", () => {
+  const shop = reviewedDesigns.find(({ id }) => id === "shop") ?? expect.unreachable();
+  const state = solveWithoutRisks(shop.open(), {});
+  const [first, second] = leadFixes(state).map(({ title }) => title);
+  expect(second).toMatch(/^Run \d+ instances of Elasticsearch and request a quota increase/);
+  expect(componentFixes(state, "stripe").map(({ title }) => title)).toEqual([first, second]);
 });
 
 test("an overload gets Overview's fix if its own would overload another component", () => {
