@@ -4,6 +4,7 @@ import {
   type Mix,
   type SingleRate,
 } from "#src/analysis/inference/rules/read-write-split.ts";
+import { trafficTableOf } from "#src/analysis/paths/traffic-table.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { singleRateRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -30,7 +31,8 @@ export const mixes: readonly Mix[] = ["reads", "writes", "both"];
 
 /** Returns one guess for each rate that the user entered without a read/write mix. */
 export function rateGuesses(design: Design): readonly Guess[] {
-  return findSingleRates(design).rates.map((rate) => {
+  const guessed = findSingleRates(design).rates.filter((rate) => !isMixTyped(design, rate));
+  return guessed.map((rate) => {
     const { journey, writeJourney, total } = rate;
     const subject = nodeName(design, journey.source);
     const mix = mixOf(rate);
@@ -52,6 +54,13 @@ export function rateGuesses(design: Design): readonly Guess[] {
         .map((other) => ({ label: labels[other], values: { mix: other } })),
     };
   });
+}
+
+/** Whether the user typed every rate of the client in the journey table, which leaves no mix to guess. */
+function isMixTyped(design: Design, { journey, writeJourney }: SingleRate): boolean {
+  if (journey.serviceRates === undefined || writeJourney?.serviceRates === undefined) return false;
+  const lines = trafficTableOf(design).find(({ source }) => source === journey.source)?.lines ?? [];
+  return lines.every(({ cells }) => Object.values(cells).every(({ isGuess }) => !isGuess));
 }
 
 /** For a rate with both reads and writes. Routes with their own rates move the mix away from the default. */
