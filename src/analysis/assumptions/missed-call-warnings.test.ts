@@ -15,8 +15,14 @@ const withRoutes = (routes: Record<string, string>) =>
     ].join("\n"),
   );
 
-test("warns if a gateway divides calls that the user set per journey, and its fix restores them", () => {
-  const design = withRoutes({ catalog: '{"Browse": 1}', fraud: '{"Browse": 1, "Buy": 1}', orders: '{"Buy": 1}' });
+const blocks = `users -> gateway (api gateway) -> catalog (service), fraud (service), orders (service)
+journey Browse: from users, reads, 600/s { gateway -> fraud, catalog }
+journey Buy: from users, writes, 100/s { gateway -> fraud, orders }`;
+
+test.each([
+  ["connections", withRoutes({ catalog: '{"Browse": 1}', fraud: '{"Browse": 1, "Buy": 1}', orders: '{"Buy": 1}' })],
+  ["journey blocks", sketchFrom(blocks)],
+])("warns if a gateway divides the calls that %s set, and its fix restores them", (_, design) => {
   const warnings = missedCallWarnings(design);
   expect(warnings.map(({ edges }) => edges)).toEqual([["gateway-to-fraud"]]);
   const apply = required(warnings[0]?.apply, "a fix");

@@ -13,7 +13,7 @@ import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { connectionName, journeyPhrase, nodeName } from "#src/core/design/names.ts";
+import { connectionName, isClientTraffic, journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
@@ -62,24 +62,32 @@ function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
   };
 }
 
-/** Returns the IDs of the journeys whose every request makes a call, if the user set its calls per journey. */
-function wholeJourneyIds(edge: DesignEdge): readonly string[] {
-  const { calls, weight } = userSettings(edge);
-  if (!isPlainRecord(calls) || weight !== undefined) return [];
-  return Object.keys(calls).filter((id) => Number(calls[id]) >= 1);
+/** Returns the IDs of the journeys that the user set to make a call on every request, in a route or on the connection. */
+function wholeJourneyIds(design: Design, edge: DesignEdge): readonly string[] {
+  const { calls, weight = 1 } = userSettings(edge);
+  if (weight !== 1) return [];
+  const isWhole = (journey: Journey): boolean => {
+    const listed = listedCalls(journey, edge.source);
+    if (listed === null) return isPlainRecord(calls) && Number(calls[journey.id]) >= 1;
+    // A client's unnamed traffic is meant to be divided.
+    if (isClientTraffic(design, journey)) return false;
+    return listed.some((call) => call.edge === edge.id && call.joined === undefined && (call.calls ?? 1) >= 1);
+  };
+  return [...design.journeys.values()].filter(isWhole).map(({ id }) => id);
 }
 
 /** A gateway divides a journey that two of its routes each ask for in full. The route with more journeys is the check. */
 function describeDividedCalls(design: Design, edge: DesignEdge): Description | null {
-  const journeyIds = wholeJourneyIds(edge);
-  if (journeyIds.length === 0 || design.nodes.get(edge.source)?.kind !== "api-gateway") return null;
+  const isFromGateway = design.nodes.get(edge.source)?.kind === "api-gateway";
+  const journeyIds = isFromGateway ? wholeJourneyIds(design, edge) : [];
+  if (journeyIds.length === 0) return null;
   const routes = routableEdges(design, edge.source).filter((route) => isRoutingChoice(design, route.edge));
   const own = routes.find((route) => route.edge.id === edge.id);
   if (own === undefined) return null;
   const sharesJourney = (route: ResolvedEdge): boolean =>
-    wholeJourneyIds(route.edge).some((id) => journeyIds.includes(id));
+    wholeJourneyIds(design, route.edge).some((id) => journeyIds.includes(id));
   const rivals = routes.filter((route) => route === own || (sharesJourney(route) && !leadToCopies(design, own, route)));
-  const widest = maxBy(rivals, (route) => wholeJourneyIds(route.edge).length);
+  const widest = maxBy(rivals, (route) => wholeJourneyIds(design, route.edge).length);
   if (rivals.length === 1 || widest !== own) return null;
   const cause = `${nodeName(design, edge.source)} sends each request to one target`;
   return {
