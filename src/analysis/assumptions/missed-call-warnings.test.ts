@@ -39,3 +39,9 @@ test("doesn't warn if copies of one service share a journey", () => {
   const design = withRoutes({ "catalog 1": '{"Browse": 1}', "catalog 2": '{"Browse": 1}', orders: '{"Buy": 1}' });
   expect(missedCallWarnings(design)).toEqual([]);
 });
+
+test("doesn't warn if weights divide a journey", () => {
+  const design = withRoutes({ catalog: '{"Browse": 1}, weight: 1', search: '{"Browse": 1}, weight: 1' });
+  expect(design.edges.get("gateway-to-search")?.settings).toMatchObject({ weight: 1 });
+  expect(missedCallWarnings(design)).toEqual([]);
+});

@@ -64,11 +64,12 @@ function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
 
 /** Returns the IDs of the journeys that the user set to make a call on every request, in a route or on the connection. */
 function wholeJourneyIds(design: Design, edge: DesignEdge): readonly string[] {
-  const { calls, weight = 1 } = userSettings(edge);
-  if (weight !== 1) return [];
+  const { calls, weight } = userSettings(edge);
+  if ((weight ?? 1) !== 1) return [];
   const isWhole = (journey: Journey): boolean => {
     const listed = listedCalls(journey, edge.source);
-    if (listed === null) return isPlainRecord(calls) && Number(calls[journey.id]) >= 1;
+    // With a weight, the connection's calls only say which journeys it takes a share of.
+    if (listed === null) return weight === undefined && isPlainRecord(calls) && Number(calls[journey.id]) >= 1;
     // A client's unnamed traffic is meant to be divided.
     if (isClientTraffic(design, journey)) return false;
     return listed.some((call) => call.edge === edge.id && call.joined === undefined && (call.calls ?? 1) >= 1);
