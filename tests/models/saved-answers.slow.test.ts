@@ -57,6 +57,32 @@ test("a spike's fixes cost a reshard per month, and instances only while the spi
   expect(cost?.split(" + ")).toEqual([expect.stringMatching(/^\$[\d.]+$/), monthly]);
 });
 
+test("the total of a spike's fixes is a minimum if a quota increase has no price", () => {
+  const sketch = "users 50/s -> api x1 (service, 100/s each) -> vendor (external api, rate limit: 100/s)";
+  const { rows } = answerOf(sketchFrom(sketch), spike(3, 3600));
+  expect(rows.find(({ label }) => label === "Cost of fixes")?.withFixes?.text).toMatch(/^\$[\d.]+ or more$/);
+});
+
+function spikeLabelOf(sketch: string, id: string): string | undefined {
+  return answerOf(sketchFrom(sketch), spike(3, 3600)).marks.find(({ node }) => node === id)?.label;
+}
+
+test.each([
+  [98, /busy$/],
+  [1000, /^Blocked$/],
+])("behind a service that handles %i req/s, a worker is blocked only if its quota is reached", (capacity, label) => {
+  const sketch = `users 50/s writes -> api x1 (service, ${capacity}/s each)
+api ~> jobs (queue): 50%
+jobs -> sender x2 (worker, 100/s each) -> vendor (external api, rate limit: 60/s, 150ms latency)`;
+  expect(spikeLabelOf(sketch, "sender")).toMatch(label);
+});
+
+test("a consumer that falls behind on uneven partitions is a cause, not the next limit", () => {
+  const sketch = `cars 5000/s writes -> events x3 (stream, product: kafka, 24 partitions)
+events -> archiver x5 (worker, 3000/s each)`;
+  expect(spikeLabelOf(sketch, "archiver")).toBe("104% of capacity");
+});
+
 test("a fix for one question names the saved scenario that it worsens, and counts those that it skips", () => {
   const slow = { type: "slow", target: "payments", amount: 10, forMs: 600_000 } as const;
   const design = sketchFrom("Users 10/s -> API -> Payments (external, 200ms)");

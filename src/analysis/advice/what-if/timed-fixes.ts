@@ -41,7 +41,11 @@ interface Trial extends TimedResult {
   readonly monthlyCost: number;
 }
 
-type PricedFix = AnswerFix & { readonly monthly: number; readonly isPermanent: boolean | undefined };
+type PricedFix = AnswerFix & {
+  readonly monthly: number;
+  readonly hasPrice: boolean;
+  readonly isPermanent: boolean | undefined;
+};
 type Search<Value> = Generator<Progress, Value, undefined>;
 
 /** Another round is needed only if a remedy falls short, or if a raised rate limit lets more demand through. */
@@ -144,6 +148,7 @@ export function* timedFixes(
     monthly - lasting >= 1 && formatCostDuring(monthly - lasting, best),
     lasting >= 1 && `${formatCostDelta(lasting)}/month`,
   ].filter(Boolean);
+  const isPartial = priced.some(({ hasPrice }) => !hasPrice);
   const total =
     monthly - lasting >= 1
       ? [
@@ -152,7 +157,7 @@ export function* timedFixes(
       : [];
   return {
     fixes: priced.map(({ node, title, detail, edit }) => ({ node, title, detail, edit })),
-    fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
+    fixed: { ...best, ...(monthly >= 1 && { price: `${price.join(" + ")}${isPartial ? " or more" : ""}` }) },
     notes: [...describeNextLimit(effects, best, sized, " after the fixes"), ...total],
   };
 }
@@ -230,7 +235,8 @@ function withPrice(base: SolvedState, original: TimedResult, fix: CandidateFix, 
     isSpike && !isPermanent && monthly >= 1
       ? `${formatCostDuring(monthly, original)} for ${formatDurationMs(original.impact.durationMs)}, or ${formatCostDelta(monthly)}/month`
       : formatActionCost(added);
-  return { node, title, detail: joinNonEmpty([`${price}.`, tradeOff], " "), edit, monthly, isPermanent };
+  const detail = joinNonEmpty([`${price}.`, tradeOff], " ");
+  return { node, title, detail, edit, monthly, hasPrice: added.monthlyCost !== null, isPermanent };
 }
 
 function explainNoFix(result: TimedResult, effects: readonly ScenarioEffect[]): string {

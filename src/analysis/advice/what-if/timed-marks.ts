@@ -44,7 +44,8 @@ export function manuallyPromoted({ normal, failovers }: TimedResult): readonly s
 
 /** Returns the overloaded components that enough traffic reaches, despite upstream limits, to saturate them. */
 export function reachedOverloads(result: TimedResult): readonly string[] {
-  const full = result.network.queues.filter(({ served, capacity }) => served > 0.99 * capacity);
+  // With uneven partitions or shards, the busiest instances fall behind while the others have headroom.
+  const full = result.network.queues.filter(({ served, capacity, load }) => served > 0.99 * capacity || load > 1);
   return idsOf(overloadedBy(result)).filter((id) => full.some(({ settings }) => settings.node === id));
 }
 
@@ -60,6 +61,12 @@ function flowUtilization({ network }: TimedResult, { id, limitBasis }: NodeLoad)
   const pools = network.pools.filter(isOwn).filter(({ station, queue }) => station.edge === null || queue.length > 0);
   const limits = limitBasis === undefined ? [] : network.limits.filter(isOwn);
   return Math.max(0, ...pools.map((pool) => loadOf(network, pool)), ...limits.map(({ queue }) => queue.load));
+}
+
+/** Whether a component's only blocker is a limit that traffic doesn't reach, so that nothing queues for it. */
+function waitsForNextLimit(result: TimedResult, { id, blockedBy = "" }: NodeLoad): boolean {
+  const isNextLimit = idsOf(overloadedBy(result)).includes(blockedBy) && !reachedOverloads(result).includes(blockedBy);
+  return isNextLimit && !result.impact.backlogs.some(({ node }) => node === id);
 }
 
 export type TargetLabel = Pick<AnswerMark, "label" | "state">;
@@ -112,7 +119,7 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, Tar
     if (causes.has(id) || (isLate && saturates(demand))) return mark("cause", usage);
     if (target !== undefined) return mark("cause", target.label, target.state);
     if (backlog !== undefined) return mark("affected", `${count(Math.round(backlog))} backlog`);
-    if (row.state === "blocked") return mark("affected", "Blocked", "blocked");
+    if (row.state === "blocked" && !waitsForNextLimit(result, row)) return mark("affected", "Blocked", "blocked");
     if (next.has(id)) return mark("affected", "Next limit");
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");
     // A router is marked only for errors of its own, such as timeouts.
