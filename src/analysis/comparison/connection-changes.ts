@@ -29,17 +29,26 @@ export function findConnectionChanges(compared: VersionPair): readonly DesignCha
   const isInBoth = (id: string) => earlier.nodes.has(id) && later.nodes.has(id);
   const edgesOnlyIn = (design: Design, other: Design) =>
     recordsOnlyIn(design.edges, other.edges).filter(({ source, target }) => isInBoth(source) && isInBoth(target));
+  const edited = findEditedRecords(
+    earlier.edges,
+    later.edges,
+    (previous, edge) => describeEdgeChanges(previous, edge, compared),
+    (edge) => ({ subject: edge.name ?? formatEndpoints(later, edge), elementIds: [edge.id] }),
+  );
   return [
     ...groupBySource("new", edgesOnlyIn(later, earlier), after),
     ...groupBySource("gone", edgesOnlyIn(earlier, later), before),
-    ...findEditedRecords(
-      earlier.edges,
-      later.edges,
-      (previous, edge) => describeEdgeChanges(previous, edge, compared),
-      (edge) => ({ subject: edge.name ?? formatEndpoints(later, edge), elementIds: [edge.id] }),
-    ),
+    ...separatePairs(edited),
     ...findCallOrderChanges(compared),
   ];
+}
+
+/** Gives two equal changes a line each, because "A to B and C to D" reads as one chain. */
+function separatePairs(changes: readonly DesignChange[]): readonly DesignChange[] {
+  const alike = groupBy(changes, ({ description }) => description);
+  return changes.map((change) =>
+    alike.get(change.description)?.length === 2 ? { ...change, isStandalone: true } : change,
+  );
 }
 
 function formatEndpoints(design: Design, { source, target }: DesignEdge): string {

@@ -273,3 +273,25 @@ proposal "Two" { b api (5ms latency)\nc api (15ms latency) }`),
   const latencies = rows.filter(({ label }) => label === "p99 latency");
   expect(latencies.map(({ isSecondary }) => isSecondary)).toEqual([false, false, false]);
 });
+
+test("lists two connections with the same change on separate lines", () => {
+  const sketch = `users 100/s -> api
+api -> orders (service): 40%
+api -> search (service): 40%
+proposal "Call less" {
+  api -> orders: 20%
+  api -> search: 20%
+}`;
+  const texts = compare(sketchFrom(sketch)).options[0]?.changes.map(({ text }) => text);
+  expect(texts).toEqual(["API to Orders: 40% → 20% of requests", "API to Search: 40% → 20% of requests"]);
+});
+
+test("a spike that fails under 0.001% of each journey is survived, in its answer and in the comparison", () => {
+  const sketch = sketchFrom(`users 50/s -> api x2 (service, 300/s each) -> vendor (external api, rate limit: 300/s)
+proposal "Scale out" { api x3 }`);
+  const effects = [{ type: "traffic", amount: 3, forMs: 3_600_000 }] as const;
+  const answer = unwrap(runToEnd(answerQuestion(openAlone(withoutProposals(sketch), 1), { type: "spike", effects })));
+  expect(answer).toMatchObject({ outcome: "good", result: "Almost no requests fail" });
+  const stored = { ...sketch, scenarios: indexById([{ id: "spike", name: "Spike", effects }]) };
+  expect(cellsOf(compare(stored), "Spike")[0]?.text).toBe("Survives");
+});

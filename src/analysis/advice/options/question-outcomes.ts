@@ -6,7 +6,7 @@ import {
   maxLoadOf,
   unlimitedUpTo,
 } from "#src/analysis/metrics/headline-metrics.ts";
-import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import { formatShare, hasNegligibleErrors } from "#src/analysis/metrics/text/outcome-text.ts";
 import { isOutage } from "#src/analysis/transient/timed-impact.ts";
 import { computeBaseline } from "#src/analysis/what-if/baseline.ts";
 import { searchFailurePairs } from "#src/analysis/what-if/combinations/search-failure-pairs.ts";
@@ -116,7 +116,8 @@ function startsMissingSlo(report: AnalysisReport, { id, p99Ms }: TimedJourney): 
 function formatImpact(impact: TimedImpact, isCounted: boolean, missesSlo: boolean): string {
   const { journeys, after, failedRequests, slowRequests, lostMessages, deadLetters, peakBacklog } = impact;
   const isSlow = !isCounted && isMostlySlow(impact);
-  if (failedRequests > 1 && !isSlow)
+  const hasErrors = failedRequests > 1 && (isCounted || !hasNegligibleErrors(impact));
+  if (hasErrors && !isSlow)
     return isCounted ? `${count(totalFailed(impact))} requests fail` : `${formatShare(failedShareOf(impact))} fail`;
   if (lostMessages + deadLetters > 1) return "Loses messages";
   if (journeys.some(({ p99Ms }) => p99Ms === null)) return "Times out";

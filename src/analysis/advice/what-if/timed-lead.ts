@@ -1,6 +1,11 @@
 import { maxRequestWaitMs } from "#src/analysis/compile/link/request-deadline.ts";
 import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
-import { describeOutcome, describeWorstShare, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
+import {
+  describeOutcome,
+  describeWorstShare,
+  formatShare,
+  hasNegligibleErrors,
+} from "#src/analysis/metrics/text/outcome-text.ts";
 import { isOutage } from "#src/analysis/transient/timed-impact.ts";
 import {
   countErrors,
@@ -48,7 +53,9 @@ export function timedLead(
   const { design } = state;
   const { impact, growing } = timed;
   const quote = outage && quoteOutage(design, outage, impact);
-  const errors = quote?.text ?? describeErrors(impact, outage !== null);
+  // An outage's errors come all at once, so even a few of them count.
+  const ignoresErrors = !isOutage(effects) && hasNegligibleErrors(impact);
+  const errors = ignoresErrors ? null : (quote?.text ?? describeErrors(impact, outage !== null));
   const losses = describeLosses(impact);
   const recovery = describeRecovery(design, impact);
   const aftermath = [...losses, ...recovery];
@@ -59,7 +66,7 @@ export function timedLead(
     if (cause === null) return { outcome, result: `${result}.`, reason: more.trim() };
     return { outcome, result, reason: `because ${cause}.${more}` };
   };
-  const slowdown = slowdownOf(state, timed);
+  const slowdown = slowdownOf(state, timed, ignoresErrors);
   const fallbacks = hasFallbacks ? ["some calls fall back"] : [];
   const leadWithDelay = (result: string, rest: readonly string[]): ReturnType<typeof timedLead> => {
     const row = mostSlowed(state, timed);
@@ -194,7 +201,7 @@ function describeRecovery(design: Design, impact: TimedImpact): readonly string[
 }
 
 /** Describes a newly missed latency SLO, or a p99 that at least doubles. */
-function slowdownOf(state: SolvedState, timed: RowImpact): string | null {
+function slowdownOf(state: SolvedState, timed: RowImpact, ignoresErrors: boolean): string | null {
   const { impact, settled } = timed;
   const { design, report } = state;
   const { id = "", p99Ms = null } = mostSlowed(state, timed) ?? {};
@@ -205,7 +212,7 @@ function slowdownOf(state: SolvedState, timed: RowImpact): string | null {
     const target = slo ? ` (SLO: ${formatDurationMs(slo.ms)})` : "";
     return `the p99 of ${journeyPhrase(design, id)} ${change}${target}`;
   }
-  if (impact.failedRequests > 1) return null;
+  if (impact.failedRequests > 1 && !ignoresErrors) return null;
   const missed = report.journeys.find(({ id, targets }) =>
     targets.some(({ met }, index) => met && itemById(settled.report().journeys, id)?.targets[index]?.met === false),
   );

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { rounding, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
@@ -50,6 +51,11 @@ export function describeOutcome(outcome: JourneyOutcome | null, requests = "requ
 /** Whether so many requests fail that an answer leads with them: over 1%. */
 export function isNotableFailure(share: number): boolean {
   return share > 0.01 + rounding;
+}
+
+/** Whether no journey's added errors reach the smallest percentage that's displayed. */
+export function hasNegligibleErrors({ journeys }: TimedImpact): boolean {
+  return journeys.every(({ failedRequests, requests }) => failedRequests <= minShare * requests);
 }
 
 /** Example: "20% of requests fail". */
