@@ -130,6 +130,16 @@ test("a large design's report lists counts, machines, and standbys by the zones 
   expect(text).toMatch(/Zones not set: .*\(each: 1 instance\)\s+The full report lists 4 more/);
 });
 
+test("the row of other costs names its most expensive components first, not its largest group", () => {
+  const large = range(6).map((index) => `api -> service ${index} x${index + 10}`);
+  const small = range(9).map((index) => `api -> helper ${index} x1`);
+  const medium = range(4).map((index) => `api -> backend ${index} x${index + 5}`);
+  const text = reportFor(sketch(["users 10/s -> api", ...large, ...small, ...medium].join("\n")));
+  const others = /\| \d+ others \|.*/.exec(text)?.[0] ?? "";
+  expect(others).toMatch(/\| backend 3\s\$/i);
+  expect(others).not.toMatch(/helper/i);
+});
+
 test("a large design's report names each hosting, and the largest costs that have no row", () => {
   const fillers = range(14).map((index) => `api -> service ${index} x${index + 2}`);
   const design = sketch(["users 10/s -> api -> postgres", ...fillers].join("\n"));

@@ -15,7 +15,7 @@ const textsIn = (svg: string): readonly string[] => [...svg.matchAll(/>([^<>\n]+
 const headingsOf = (markdown: string): readonly string[] =>
   markdown.replaceAll("\\", "").match(/(?<=^###? ).*/gm) ?? [];
 const proposalsWithDiagrams = (markdown: string) =>
-  markdown.match(/(?<=^### ).*(?=\s+```mermaid\n(?!.*sequenceDiagram))/gm);
+  markdown.match(/(?<=^### ).*(?=\s+(?:\*\*.*\s+)?```mermaid\n(?!.*sequenceDiagram))/gm);
 
 describe("the proposal option", () => {
   test("gives the results of the same edit made directly", () => {
@@ -125,6 +125,10 @@ describe("a report", () => {
     expect(headingsOf(markdown).join()).toContain([...expected, ...sections].join());
     expect(markdown.match(/^\| At 2,500\sreq\/s \| Current \|/gm)).toHaveLength(2);
     expect(proposalsWithDiagrams(markdown)).toHaveLength(4);
+  });
+
+  test("states a proposal's result before its diagram", async () => {
+    expect(await markdownOf(design)).toMatch(/^### Scale out\s+\*\*Scale out .*\s+```mermaid/m);
   });
 
   test("of a proposal says so, and doesn't repeat its diagram", async () => {

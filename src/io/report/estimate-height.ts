@@ -27,8 +27,10 @@ export function estimateLeadHeight([block, ...rest]: Blocks): number {
     case "pictures":
       return heightOf({ ...block, items: block.items.slice(0, 1) } as Block) + (block.items.length > 1 ? 20 : 0);
     default:
-      // An introduction stays with its table.
-      return heightOf(block) + (rest[0]?.type === "table" ? estimateLeadHeight(rest) : 0);
+      // An introduction stays with its table or diagram.
+      return (
+        heightOf(block) + (rest[0]?.type === "table" || rest[0]?.type === "pictures" ? estimateLeadHeight(rest) : 0)
+      );
   }
 }
 

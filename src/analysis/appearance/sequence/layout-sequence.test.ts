@@ -73,7 +73,10 @@ describe("layoutSequence", () => {
     const delivery = call("jobs:worker", 0, [call("worker:db", 0)], { mode: "async" });
     const calls = [call("api-1:jobs", 1, [delivery], { mode: "publish" }), call("api-1:db", 1)];
     const { text, total } = layOut(call("app:api-1", 1, calls), 3);
-    expect([text.at(-1), total]).toEqual(["Step 4: Deliver, jobs to worker, 1 call, async, takes 14 ms", "3.00"]);
+    expect([text.at(-1), total]).toEqual([
+      "Step 4: Deliver, jobs to worker, 1 nested call, async, takes 14 ms",
+      "3.00",
+    ]);
   });
 
   it("names the copy that gets most requests", () => {

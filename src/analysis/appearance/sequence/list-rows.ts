@@ -157,7 +157,7 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
           describeSpread(design, hops.findLast(({ spread }) => spread !== undefined) ?? last, options),
           describeOmission(last, steps, numberOf),
         ].flatMap((text) => (text ? { text } : [])),
-        ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "call"), ...calls }]),
+        ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "nested call"), ...calls }]),
       ],
       isAfterResponse,
       startMs,

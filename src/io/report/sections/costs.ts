@@ -44,12 +44,16 @@ function costGroups({ design, report }: Pick<ReportContext, "design" | "report">
     .toSorted(descending(({ cost }) => cost));
 }
 
-/** Names the costs that have no row, until a quarter of the total or less is left. They take less space as text. */
+/** Names the most expensive components that have no row, until a quarter of the total or less is left. */
 function describeLargest(groups: ReturnType<typeof costGroups>, total: number): string {
-  return groups
+  const ranked = groups.toSorted(descending(({ cost, count }) => cost / count));
+  return ranked
     .slice(0, 8)
-    .filter((_, index) => sumBy(groups.slice(index), ({ cost }) => cost) > total / 4)
-    .map(({ name, cost }) => `${truncateToWidth(name, { size: fontSizes.table }, 170)}\u00a0${formatCost(cost)}`)
+    .filter((_, index) => sumBy(ranked.slice(index), ({ cost }) => cost) > total / 4)
+    .map(({ name, cost, count }) => {
+      const label = truncateToWidth(name, { size: fontSizes.table }, 170);
+      return `${label}\u00a0${formatCost(cost / count)}${count > 1 ? " each" : ""}`;
+    })
     .join(" · ");
 }
 

@@ -61,7 +61,7 @@ export function limitSection(context: ReportContext, limit: RowLimit): Blocks {
       ]),
     ).map((block) => ({ ...block, anchors })),
     ...caption(
-      "Each limit is the design's total traffic.",
+      "Each rate is the design's total traffic when it reaches that limit.",
       describeRejections(
         design,
         report,

@@ -18,7 +18,7 @@ import {
 } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 import { buildProposalDiagram, type SketchContext } from "../report-diagram.ts";
-import { comparisonTable, describeOmittedRows, optionBlocks } from "../tables/comparison-tables.ts";
+import { comparisonTable, describeOmittedRows, optionDetails, optionVerdict } from "../tables/comparison-tables.ts";
 
 type ProposalContext = SketchContext & Pick<ReportContext, "comparisons" | "writtenOn">;
 
@@ -90,11 +90,12 @@ function comparedBlocks(context: ProposalContext, { level, drawnId, notes = [] }
 
 function proposalBlocks(option: ComparedOption, diagram: ReportDiagram | null, level: Layout["level"]): Blocks {
   const title = heading(level, option.name, `proposal-${option.id}`);
-  const details = optionBlocks(option);
-  if (diagram === null) return [title, ...details];
+  const verdict = optionVerdict(option);
+  const details = optionDetails(option);
+  if (diagram === null) return [title, ...verdict, ...details];
   const image: Block = { type: "pictures", items: [diagram] };
   // An inline diagram has no title, so it stays with the heading. A page break would put it above the next proposal.
-  return diagram.page === undefined ? [title, image, ...details] : [title, ...details, image];
+  return diagram.page === undefined ? [title, ...verdict, image, ...details] : [title, ...verdict, ...details, image];
 }
 
 /** Adds the design that a section describes to its heading, so that readers can tell it from the proposals. */

@@ -35,14 +35,18 @@ export function comparisonBlocks(comparison: OptionComparison, { level = 3, opti
     ...caption(...comparison.notes, describeOmittedRows(comparison)),
     ...options.flatMap((option) => [
       heading(level, option.name, slugify(`option ${option.id}`)),
-      ...optionBlocks(option),
+      ...optionVerdict(option),
+      ...optionDetails(option),
     ]),
   ];
 }
 
-export function optionBlocks(option: ComparedOption): Blocks {
+export function optionVerdict({ headline }: ComparedOption): Blocks {
+  return text(strong(`${headline.summary}.`), headline.detail && ` ${headline.detail}`);
+}
+
+export function optionDetails(option: ComparedOption): Blocks {
   return [
-    ...text(strong(`${option.headline.summary}.`), option.headline.detail && ` ${option.headline.detail}`),
     ...(option.note ? text(strong("Why:"), ` ${option.note}`) : []),
     ...changeBlocks(option),
     ...guaranteeBlocks(option),
