@@ -354,3 +354,16 @@ test("the cost tile has no high end without sizes, and rates the budget during a
   });
   expect(report.verdict.slos.map((slo) => formatResultRange(slo, likely))).toEqual(["at least $13,000"]);
 });
+
+test("the availability tile gives the chance of overload that puts its SLO at risk", () => {
+  const { design, report } = solve(sketchFrom("users -> api x3\njourney Browse: from users, 100/s, 99% availability"));
+  const ranges = { p99Ms: null, availability: null, answeredRatio: null, overloadChance: 0.4 };
+  const journeys = report.journeys.map(({ id }) => ({ ...ranges, id, targets: [] }));
+  const totals = { maxPerSecond: null, maxThroughputPerSecond: null, monthlyCost: null, inputs: [] };
+  const tiles = withLikelyRanges(headlineTiles(design, report, null), design, report, {
+    ...ranges,
+    ...totals,
+    journeys,
+  });
+  expect(tiles.availability.description).toContain("is at risk (40% chance of overload).");
+});

@@ -56,14 +56,14 @@ export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
 /** Returns the tile for the cost that twice the load adds. A second rounded total would hide a small increase. */
 export function doubledCostTile(design: Design, { cost }: AnalysisReport): MetricTile {
   const { monthlyTotal, doubledMonthlyTotal, doubledExcludes, catchUpMonthlyCost } = cost;
-  const label = "At 2× traffic";
+  const label = "At 2× this load";
   if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
   const added = formatCostDelta(doubledMonthlyTotal - monthlyTotal);
   const names = doubledExcludes && formatNameList(nodeNames(design, doubledExcludes));
   const caveat = names ? ` That excludes resizing ${names}, which can't scale out.` : "";
   const catchesUp = catchUpMonthlyCost > 0;
   const scope = catchesUp
-    ? "usage and instances, including those that today's load already needs"
+    ? "usage and instances, including those that the overload already needs"
     : "usage and instances";
   return {
     label,
@@ -72,7 +72,7 @@ export function doubledCostTile(design: Design, { cost }: AnalysisReport): Metri
     ...(names && { exclusion: `Excludes resizing ${names}` }),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: catchesUp ? "Includes instances needed today" : "On top of the monthly cost",
+    detail: catchesUp ? "Includes fixing the overload" : "On top of the monthly cost",
     description: `Doubling the load adds ${added}/month for ${scope}.${caveat}`,
   };
 }

@@ -191,19 +191,22 @@ export function withLikelyRanges(
   const availability = itemById(report.journeys, leastAvailable)?.availability ?? null;
   const { slos } = report.verdict;
 
-  function withOutlook(tile: MetricTile, slo: SloResult | undefined): MetricTile {
+  const withOutlook = (tile: MetricTile, slo: SloResult | undefined): MetricTile => {
     const outlook = slo && sloOutlook(slo, likely);
     // An "info" tile doesn't vouch for its SLO, for example because the route is a guess.
     if (!outlook || (tile.status === "info" && slo.type !== "budget")) return tile;
     const goal = slo.type === "budget" ? "budget" : "SLO";
     const owner = slo.type === "budget" ? "" : ` of ${journeyPhrase(design, slo.journey)}`;
+    // Unlike the latency's range, the availability's range doesn't show the overloads that put its SLO at risk.
+    const chance = slo.type === "availability" ? formatLikely(null, spreadOf(slo, likely).overloadChance) : null;
     return {
       ...tile,
       status: outlook === "at risk" && tile.status === "met" ? "near" : tile.status,
       detail: `${tile.subject === undefined ? formatSloValues(slo).target : ","} ${goal} ${outlook}`,
-      description: `${tile.description ?? ""} The ${goal}${owner} is ${outlook}.`.trimStart(),
+      description:
+        `${tile.description ?? ""} The ${goal}${owner} is ${outlook}${chance ? ` (${chance})` : ""}.`.trimStart(),
     };
-  }
+  };
 
   const maxRate = maxThroughputOf(report);
   const throughput = withRange(tiles.throughput, "maxPerSecond", likely.maxThroughputPerSecond, maxRate);
