@@ -26,7 +26,11 @@ const parallelCalls = (settings: object) =>
     journeys: [{ id: "read", source: "client", ratePerSecond: 100 }],
   });
 
+const replicatedWrites = sketchFrom("users writes 100/s -> api x20 -> cache x3 (replication factor: 3, 200 rps each)");
+
 test.each([
+  // Every replica has the same requests in its backlog, so waiting for only the first gains nothing.
+  { name: "a write to every replica", design: replicatedWrites, failed: 0.6 },
   { name: "a read of every shard", design: scatterGather, failed: 0.6 },
   { name: "parallel calls", design: parallelCalls({}), failed: 0.6 },
   // Full queues reject independently, so 40% × 50% succeed.

@@ -1,3 +1,5 @@
+import { ascending, unique } from "#src/core/util/collections.ts";
+
 /**
  * One branch of a parallel group. It's skipped with probability `absent`. The other probabilities assume that it runs.
  */
@@ -65,29 +67,50 @@ export function parallelOutcome(branches: readonly BranchOutcome[], needed: numb
 
 /**
  * Like `parallelOutcome`, for probabilities that include responses from a backlog. Each backlog serves its oldest
- * requests, which are the same ones, so a group that needs every branch keeps the pace of the slowest.
+ * requests, which are the same ones, so a group keeps the pace of the slowest branch that it needs.
  */
 export function eventualOutcome(branches: readonly BranchOutcome[], needed: number | null): ParallelOutcome {
   const backlogged = branches.filter(({ absent, succeeded, failed }) => absent === 0 && succeeded + failed < 1 - 1e-12);
-  if (needed !== null || backlogged.length < 2) return parallelOutcome(branches, needed);
-  const paces = backlogged.map(({ succeeded, failed }) => succeeded / (1 - failed));
-  const served = branches.map((each) => (backlogged.includes(each) ? { ...each, succeeded: 1 - each.failed } : each));
-  const { succeeded, failed } = parallelOutcome(served, needed);
-  return { succeeded: succeeded * Math.min(...paces), failed };
+  if (backlogged.length < 2) return parallelOutcome(branches, needed);
+  const paceOf = ({ succeeded, failed }: BranchOutcome): number => succeeded / (1 - failed);
+  /** Returns the outcome of a request that only the backlogs with at least this pace reach. */
+  const outcomeAt = (pace: number): ParallelOutcome => {
+    const reached = branches.map((each) =>
+      backlogged.includes(each) ? { ...each, succeeded: paceOf(each) >= pace ? 1 - each.failed : 0 } : each,
+    );
+    return parallelOutcome(reached, needed);
+  };
+  const paces = unique([...backlogged.map(paceOf), 1]).sort(ascending((pace) => pace));
+  let succeeded = 0;
+  let failed = 0;
+  let previousPace = 0;
+  for (const pace of paces) {
+    const outcome = outcomeAt(pace);
+    succeeded += (pace - previousPace) * outcome.succeeded;
+    // A backlog fails no request, so this is the same at every pace.
+    failed = outcome.failed;
+    previousPace = pace;
+    if (outcome.succeeded === 0) break;
+  }
+  return { succeeded, failed };
 }
 
 /**
- * Like `eventualOutcome` for a group that needs every branch, if backlogs drop the requests that wait too long. They
- * drop the same requests, so the group loses only as many as its slowest branch.
+ * Like `eventualOutcome`, if backlogs drop the requests that wait too long. They drop the same requests, so the group
+ * loses only as many as the slowest branch that it needs.
  * @param expired By branch, the part of `failed` that a backlog drops.
  */
-export function expiringOutcome(branches: readonly BranchOutcome[], expired: readonly number[]): ParallelOutcome {
+export function expiringOutcome(
+  branches: readonly BranchOutcome[],
+  expired: readonly number[],
+  needed: number | null,
+): ParallelOutcome {
   const waiting = branches.map((each, index) =>
     each.absent === 0 ? { ...each, failed: each.failed - (expired[index] ?? 0) } : each,
   );
   const drained = waiting.map((each, index) => ({ ...each, succeeded: 1 - (branches[index]?.failed ?? 0) }));
   return {
-    succeeded: eventualOutcome(waiting, null).succeeded,
-    failed: 1 - eventualOutcome(drained, null).succeeded,
+    succeeded: eventualOutcome(waiting, needed).succeeded,
+    failed: 1 - eventualOutcome(drained, needed).succeeded,
   };
 }

@@ -149,9 +149,9 @@ export class ProgramFlow {
         failed: ratioOrZero(this.failed / rate, runs),
       });
     }
-    const expired = needed === null ? this.expiredFractions(branches, branchOutcomes) : null;
+    const expired = this.expiredFractions(branches, branchOutcomes);
     const { succeeded, failed } =
-      expired === null ? eventualOutcome(branchOutcomes, needed) : expiringOutcome(branchOutcomes, expired);
+      expired === null ? eventualOutcome(branchOutcomes, needed) : expiringOutcome(branchOutcomes, expired, needed);
     this.failed = rate * failed;
     return rate * succeeded;
   }
