@@ -65,6 +65,13 @@ export function equalsSubject(design: Design, id: string, among?: readonly strin
   return subjectOfAll(design, members);
 }
 
+/** Like `equalsSubject`, for the members that have the component's utilization in a scenario. */
+export function subjectUnder(design: Design, id: string, utilizations: ReadonlyMap<string, number>): Subject {
+  const own = utilizations.get(id) ?? 0;
+  const equal = [...utilizations].flatMap(([other, utilization]) => (isNearlyEqual(own, utilization) ? other : []));
+  return equalsSubject(design, id, [id, ...equal]);
+}
+
 /** Returns the components' names, with one name for the members of a set that have equal settings. */
 export function namesBySet(design: Design, ids: readonly string[]): readonly string[] {
   const groups = groupEquals(ids, (id) => equalMembers(design, catalog, id));

@@ -1,4 +1,4 @@
-import { subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
+import { equallyLoaded, groupEquals, isNearlyEqual, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import type { LiveNode, LiveState } from "#src/analysis/metrics/simulation/live-state.ts";
 import type { LiveJourney } from "#src/analysis/metrics/simulation/live-traffic.ts";
 import { liveFailedShare } from "#src/analysis/metrics/simulation/live-traffic.ts";
@@ -13,7 +13,8 @@ import type { OutageImpact } from "#src/core/results/finding.ts";
 import { isOverloaded, type NodeLoad, rateNounOf, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
+import { formatCount, formatNumber, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { isOverload } from "./open-risks.ts";
 import { failureOf, outageOf } from "./risk-failure.ts";
@@ -44,11 +45,13 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
   const value = isWhole ? (isCache ? "0% hit rate" : formatRateOf(0)) : "";
   return [
     failureStep(design, risk, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),
-    ...outage.overloaded
-      .slice(0, maxNodes)
-      .map(({ id, arrivalsPerSecond, utilization }) =>
-        loadStep(design, rowOf(report, id), arrivalsPerSecond, utilization),
-      ),
+    ...(isCache && isWhole
+      ? missSteps(design, report, risk, outage)
+      : outage.overloaded
+          .slice(0, maxNodes)
+          .map(({ id, arrivalsPerSecond, utilization }) =>
+            loadStep(design, rowOf(report, id), arrivalsPerSecond, utilization),
+          )),
     ...limitJourneys(
       outage.journeys.map(({ id, errorRate, outcome }) =>
         journeyStep(design, id, outcome ? formatOutcome(outcome) : formatErrors(errorRate), true),
@@ -64,6 +67,30 @@ function cacheOutageOf({ rule, nodes: [, id], evidence }: Risk): OutageSteps | n
     journeys: [],
     overloaded: [{ id, arrivalsPerSecond: Number(arrivalsPerSecond), utilization: Number(utilization) }],
   };
+}
+
+/** Returns a step for each component or set that a cache outage overloads. */
+function missSteps(
+  design: Design,
+  report: AnalysisReport,
+  risk: Risk,
+  { overloaded }: OutageSteps,
+): readonly ImpactStep[] {
+  const ids = unique([...idsOf(overloaded), ...risk.nodes.slice(1)]);
+  const steps = groupEquals(ids, (id) => equallyLoaded(design, report, id)).flatMap((members) => {
+    const load = overloaded.find(({ id }) => members.includes(id));
+    if (load === undefined) return [];
+    const { name } = subjectOfAll(design, members);
+    const subject = members.length > 1 ? `Each of ${name}` : name;
+    const step = loadStep(design, rowOf(report, load.id), load.arrivalsPerSecond, load.utilization, subject);
+    // Misses add only reads, which take less work than writes, so the capacity can differ from today's.
+    const capacity = load.arrivalsPerSecond / load.utilization;
+    const today = itemById(report.nodes, load.id);
+    const todayCapacity = today ? today.demandPerSecond / today.demandUtilization : Number.NaN;
+    if (!Number.isFinite(todayCapacity) || isNearlyEqual(capacity, todayCapacity)) return step;
+    return { ...step, text: `${step.text} and handles ${formatNumber(capacity, { digits: 3 })} of this mix` };
+  });
+  return steps.slice(0, maxNodes);
 }
 
 function overloadChain(design: Design, report: AnalysisReport, risk: Risk): readonly ImpactStep[] {
@@ -158,12 +185,18 @@ function rowOf(report: AnalysisReport | null, id: string): LoadRow {
   return itemById(report?.nodes ?? [], id) ?? { id };
 }
 
-function loadStep(design: Design, row: LoadRow, arrivalsPerSecond: number, utilization: number): ImpactStep {
+function loadStep(
+  design: Design,
+  row: LoadRow,
+  arrivalsPerSecond: number,
+  utilization: number,
+  subject = nodeName(design, row.id),
+): ImpactStep {
   const { id } = row;
   return {
     key: `node ${id}`,
     nodeId: id,
-    text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond, rateNounOf(row))}`,
+    text: `${subject} gets ${formatRateOf(arrivalsPerSecond, rateNounOf(row))}`,
     value: `${formatUtilization(utilization)} of capacity`,
     isBad: true,
   };

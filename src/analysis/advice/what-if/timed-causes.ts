@@ -1,4 +1,5 @@
 import { zonesDownIn } from "#src/analysis/compile/resolve/zone-losses.ts";
+import { equalsSubject } from "#src/analysis/metrics/equal-components.ts";
 import { effectDurationMs } from "#src/analysis/transient/stages.ts";
 import { isOutage, type TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
@@ -137,7 +138,8 @@ export function mainCause(
   if (!isOverload && !ofEffects.includes(main)) return main.text;
   if (!isOverload && (effects.length > 1 || !isOutage(effects))) return `${main.text} and ${overload.text}`;
   if (!isOutage(effects)) return overload.text;
-  const victim = effects.every(({ target }) => target === limit) ? "the rest" : nodeName(design, limit);
+  const victims = equalsSubject(design, limit, [limit, ...overloaded]);
+  const victim = effects.every(({ target }) => target === limit) ? "the rest" : victims.name;
   return `${formatShortList(effects.map((effect) => describeEffect(design, effect)))}, which overloads ${victim}`;
 }
 

@@ -12,7 +12,7 @@ import {
   type ResolvedEdge,
   type ResolvedNode,
 } from "#src/analysis/compile/resolve/resolved-design.ts";
-import { equalsSubject, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
+import { equalsSubject, subjectOfAll, subjectUnder } from "#src/analysis/metrics/equal-components.ts";
 import {
   explainFixedInstances,
   explainShardedScaling,
@@ -175,6 +175,10 @@ class LazyNodeFacts implements NodeFacts {
 
   get withEquals(): NodeFacts["withEquals"] {
     return equalsSubject(this.facts.resolved.design, this.id);
+  }
+
+  withEqualsUnder(utilizations: ReadonlyMap<string, number>): NodeFacts["withEquals"] {
+    return subjectUnder(this.facts.resolved.design, this.id, utilizations);
   }
 
   get cacheSet(): NodeFacts["cacheSet"] {

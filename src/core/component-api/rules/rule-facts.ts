@@ -58,6 +58,8 @@ export interface NodeFacts {
   readonly name: string;
   /** Names it together with the members of its set that have equal settings, or alone if there are none. */
   readonly withEquals: Subject;
+  /** Like `withEquals`, for the members that have its utilization in a scenario. The keys are component IDs. */
+  withEqualsUnder(utilizations: ReadonlyMap<string, number>): Subject;
   /** The drawn caches that divide one cache's keys with it, including itself. */
   readonly cacheSet: Subject & { readonly members: readonly NodeFacts[] };
   readonly kind: string;

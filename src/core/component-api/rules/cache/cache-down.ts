@@ -70,8 +70,10 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
             : `${canAddReplica && !isManaged(node) ? "Add a replica with automatic failover. " : ""}If a database also has the data, fall back to it, and size it for these reads.`,
       };
     const origin = required(itemById(design.nodes, worst.id), worst.id);
-    const others = overloaded.length - 1;
-    const overloadedLabel = `${origin.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
+    const origins = origin.withEqualsUnder(new Map(overloaded.map((each) => [each.id, each.utilization])));
+    const eachOrigin = origins.count > 1 ? `each of ${origins.name}` : origins.name;
+    const others = overloaded.length - origins.count;
+    const overloadedLabel = `${origins.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
     const { arrivalsPerSecond, utilization } = worst;
     const formatLoad = (perSecond: number): string => formatRateOf(perSecond, rateNounOf(origin.metrics));
     return {
@@ -86,10 +88,10 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
         capacityPerSecond: without?.node(worst.id)?.capacityPerSecond ?? null,
         utilizationWithout: utilization,
       },
-      impact: `Load on ${origin.name} would rise from ${formatLoad(origin.metrics.demandPerSecond)} to ${formatLoad(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,
-      detection: `${hitRatioLabel(cache)} below ${formatPercent(cache.hitRatio)}, and rising utilization on ${origin.name}.`,
+      impact: `Load on ${eachOrigin} would rise from ${formatLoad(origin.metrics.demandPerSecond)} to ${formatLoad(arrivalsPerSecond)}, or ${formatMultiple(utilization)} its capacity${origin.writesPerSecond > 0 ? " for that many reads" : ""}. Until the cache recovers, ${text}.`,
+      detection: `${hitRatioLabel(cache)} below ${formatPercent(cache.hitRatio)}, and rising utilization on ${origins.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
-      prevention: `${canAddReplica ? "Replicate the cache" : "Shed load while the cache is down"}, or size ${origin.name} for ${formatLoad(arrivalsPerSecond)}.`,
+      prevention: `${canAddReplica ? "Replicate the cache" : "Shed load while the cache is down"}, or size ${eachOrigin} for ${formatLoad(arrivalsPerSecond)}.`,
     };
   },
 };

@@ -36,8 +36,11 @@ export const missStormRule: FailureRule<object> = {
     const first = maxBy(overloads, (overload) => overload.minHitRatio);
     if (first === undefined || first.minHitRatio < hitRatio / 2) return null;
     const { downstream, minHitRatio, warmUtilization, coldUtilization } = first;
+    const { name, count } = downstream.withEqualsUnder(
+      new Map(overloads.map((overload) => [overload.downstream.id, overload.coldUtilization])),
+    );
     return {
-      title: `A miss storm in ${cache.name} overloads ${downstream.name}`,
+      title: `A miss storm in ${cache.name} overloads ${name}`,
       nodes: [downstream],
       overloads: downstream,
       trigger: triggerOf(cache, "cold"),
@@ -49,10 +52,10 @@ export const missStormRule: FailureRule<object> = {
         utilizationNow: downstream.metrics.demandUtilization,
         utilizationAtHalfTheHits: (coldUtilization + warmUtilization) / 2,
       },
-      impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change empties the cache, load on ${downstream.name} reaches ${formatMultiple(coldUtilization)} its capacity.`,
+      impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change empties the cache, load on ${name} reaches ${formatMultiple(coldUtilization)} ${count > 1 ? "their" : "its"} capacity.`,
       detection: `${hitRatioLabel(cache)} below ${formatPercent((hitRatio + minHitRatio) / 2)}.`,
       response: "Throttle cache misses, and warm the cache before restoring full traffic.",
-      prevention: `Add jitter to TTLs, warm new caches, or size ${downstream.name} for half the hit ratio.`,
+      prevention: `Add jitter to TTLs, warm new caches, or size ${name} for half the hit ratio.`,
     };
   },
 };
