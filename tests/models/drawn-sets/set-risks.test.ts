@@ -7,6 +7,7 @@ import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { listedRisks, membersOf, type RiskEntry, singlePointsIn } from "#src/analysis/risks/listed-risks.ts";
 import { acceptRisk } from "#src/analysis/risks/merge-sets.ts";
+import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import { formatWhatIfHeadline } from "#src/analysis/what-if/format-what-if.ts";
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
@@ -62,6 +63,7 @@ describe("the risks of a drawn set", () => {
     const entry = firstRisk(drawnShards);
     expect(entry.title).toBe("The three shards have no failover replica");
     expect(entry.impact).toMatch(/At least one is down for 6\sh per year/);
+    expect(summarizeRisk(entry)).toMatch(/^Each outage fails 33% of .*, 6\sh a year in total$/);
     expect(entry.budgetShare).toBeCloseTo(firstRisk(countedShards).budgetShare, 2);
     expect(membersOf(entry).map(findingKey)).toEqual(shardIds.map((id) => `database.primary-down ${id}`));
   });

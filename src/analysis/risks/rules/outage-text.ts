@@ -166,11 +166,11 @@ export function describeSinglePoint(
     detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
     forSet: ({ name, capitalized, count }) => {
       const anyDown = formatDowntime(downtimeMinutes(availability ** count));
-      const failure = formatFailureTitle(context, "One", { ...outage, unit: "component" });
+      const failure = formatFailureTitle(context, "Each", { ...outage, unit: "component" });
       const unit = outage.unit === "component" ? "one" : `one of their ${outage.unit}s`;
       return {
         title: `${capitalized} have no ${missingRedundancyNoun(node)}`,
-        summary: `${failure}, about ${anyDown} a year`,
+        summary: `${failure}, ${anyDown} a year in total`,
         impact: `If ${unit} goes down, requests fail for ${affected}. At least one is down for ${anyDown} per year.`,
         detection: `Monitor the health of ${name} and the error rate of ${affected}.`,
       };

@@ -1,5 +1,6 @@
 import { formatAmount } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { downtimeCauses } from "#src/analysis/metrics/downtime-causes.ts";
+import { equallyLoaded, subjectOfAll } from "#src/analysis/metrics/equal-components.ts";
 import { formatDowntime } from "#src/analysis/metrics/text/availability-text.ts";
 import { formatJourneyAvailability } from "#src/analysis/metrics/text/format-verdict.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
@@ -62,15 +63,18 @@ function AvailabilityDetails({ journey }: { readonly journey: JourneyReport }) {
 }
 
 function downtimeTable(design: Design, outages: OutageReport, nodes: readonly NodeReport[]): Blocks {
-  const causes = downtimeCauses(outages);
+  const causes = downtimeCauses(outages, (id) => equallyLoaded(design, { nodes }, id));
   if (causes.every(({ nodeIds }) => nodeIds.length === 0)) return [];
   return dataTable(
     "Yearly downtime by cause",
-    causes.map(({ nodeIds, minutesPerYear }) => ({
+    causes.map(({ nodeIds, members, minutesPerYear }) => ({
       Cause: {
-        text: joinWithAnd(nodeNames(design, nodeIds)) || "Others",
-        note: describePartialOutage(outages, nodes, nodeIds),
-        nodes: nodeIds,
+        text:
+          members.length > nodeIds.length
+            ? subjectOfAll(design, members).capitalized
+            : joinWithAnd(nodeNames(design, nodeIds)) || "Others",
+        note: describePartialOutage(outages, nodes, nodeIds, members.length),
+        nodes: members,
       },
       Downtime: {
         text: formatAmount("minutes", minutesPerYear, 2),
@@ -85,11 +89,12 @@ function describePartialOutage(
   { cutSets, singlePoints }: OutageReport,
   nodes: readonly NodeReport[],
   [id = "", ...others]: readonly string[],
+  memberCount: number,
 ): string {
   const node = itemById(nodes, id);
   if (node === undefined || others.length > 0 || !singlePoints.includes(id)) return "";
   const { failedFraction = 1 } = cutSets.find((cutSet) => cutSet.nodes.length === 1 && cutSet.nodes[0] === id) ?? {};
   if (failedFraction >= 1) return "";
-  const downtime = formatAmount("minutes", downtimeMinutes(node.availability), 2);
+  const downtime = formatAmount("minutes", downtimeMinutes(node.availability ** memberCount), 2);
   return `${formatPercent(failedFraction, { digits: 2 })} of requests fail for ${downtime}`;
 }

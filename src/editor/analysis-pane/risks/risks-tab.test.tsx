@@ -85,3 +85,11 @@ test("drawn shards have one risk, and accepting it accepts that of each shard", 
   await click("button", "Reopen risk: The three shards have no failover replica");
   await find("button", "the three shards");
 });
+
+test("the downtime table has one row for equal shards, with the outage time of their risk", async () => {
+  await renderEditor(sketchFrom("users writes 200/s -> api -> shard 1, shard 2, shard 3"));
+  await click("tab", /^Risks/);
+  const risks = await find("tabpanel", /^Risks/);
+  await expectText(risks, /The three shards\s*33% of requests fail for 6\sh\s*2\sh/);
+  await expectText(risks, /6\sh a year in total/);
+});
