@@ -208,6 +208,7 @@ test("the p99 row shows a slowdown's failures, and the SLO that its fix still mi
   const design = designOf("users writes 40/s p99 < 2s -> api x2 -> stripe: timeout 3s");
   const [p99] = answer(design, failure({ type: "slow", target: "stripe", amount: 5 })).rows;
   expect(p99?.whatIf.text).toMatch(/^3\ss \(excludes errors\)$/);
+  expect(p99?.whatIf.change).toBe("worse");
   expect(p99?.withFixes?.text).toMatch(/\(misses 2\ss SLO\)$/);
 });
 

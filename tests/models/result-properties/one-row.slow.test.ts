@@ -114,6 +114,7 @@ describe.each([
     const { result, rows } = answerOutage(state, { ...dbOutage, amount: 1 });
     expect(result).toContain(`, ${down} are down`);
     expect(rows[0]?.whatIf.text).toMatch(/^\d+\sms \(excludes errors\)$/);
+    expect(rows[0]?.whatIf.change).toBeUndefined();
   });
 });
 

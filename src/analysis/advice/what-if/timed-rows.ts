@@ -117,9 +117,10 @@ export function timedRows(
         if (failsAsUsual) return [formatWorstShare(after.after), failsTail(after)];
         // If the slowest requests fail, the p99 of the others would read as an improvement.
         const showsShare = !showsCounts && p99Ms < (before.latencyMs.p99 ?? 0);
-        if (failsTail(after)) return [showsShare ? formatWorstShare(after.after) : `${text} (excludes errors)`, true];
+        if (failsTail(after) && showsShare) return [formatWorstShare(after.after), true];
         const missed = missedP99Slo(before, p99Ms);
         const isWorse = missed?.met === true || p99Ms > worseP99Factor * (before.latencyMs.p99 ?? 0);
+        if (failsTail(after)) return [`${text} (excludes errors)`, isWorse];
         return [missed ? `${text} (misses ${formatDurationMs(missed.ms)} SLO)` : text, isWorse];
       },
     ),
