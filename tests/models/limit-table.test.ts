@@ -25,7 +25,7 @@ const autoSized = "users 100/s -> web 200/s each -> api x1 3000/s each -> orders
 test("keeps today's lowest limit in a short table, after the first limit with scaling", () => {
   expect(cellsOf(solve(autoSized), 1)).toEqual([
     ["Limit", "With today's instances", "With scaling"],
-    ["API (First limit)", "3,000 req/s", "Same"],
+    ["API (First limit with scaling)", "3,000 req/s", "Same"],
     ["Web", "400 req/s", "Scales"],
   ]);
 });

@@ -18,15 +18,19 @@ export function limitTable(
   const essential = essentialLimits(all, charted);
   const rows = all.filter((row, index) => index < count || essential.includes(row));
   const loadColumns = loadColumnsOf(report, rows);
+  // Otherwise, the first limit would read as the lowest rate in the column of today's instances.
+  const [lowest] = essential;
+  const needsScaling = lowest !== undefined && !lowest.isFirst && lowest.scaled !== null && limitsOf(report) !== report;
+  const firstLabel = needsScaling ? "First limit with scaling" : undefined;
   return dataTable(
     "Total traffic at each limit",
-    rows.map((row) => ({ Limit: limitCell(row), ...loadColumns(row) })),
+    rows.map((row) => ({ Limit: limitCell(row, firstLabel), ...loadColumns(row) })),
   );
 }
 
 /** Names a limit. In the editor, its row selects its components. */
-export function limitCell({ members, isFirst, waitsFor, name }: LimitRow): RichCell {
-  const notes = [isFirst && "First limit", waitsFor !== null && `Waits for ${waitsFor}`];
+export function limitCell({ members, isFirst, waitsFor, name }: LimitRow, firstLabel = "First limit"): RichCell {
+  const notes = [isFirst && firstLabel, waitsFor !== null && `Waits for ${waitsFor}`];
   return { text: name, nodes: members, isStrong: isFirst, note: joinNonEmpty(notes, ". ") };
 }
 
