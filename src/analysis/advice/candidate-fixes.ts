@@ -102,7 +102,7 @@ function redundancyFixes(design: Design, { outages }: AnalysisReport): readonly 
       const settings = setting === "standbys" ? { standbys: count } : instanceCountSettings(first, kind, count);
       const title =
         setting === "standbys"
-          ? `${redundancyAction("standby", kind.id, first.settings)} ${name}`
+          ? `${redundancyAction("standby", kind.id, first.settings, settings)} ${name}`
           : `Run ${formatInstanceSettings(settings)} of ${name}`;
       const edit = { nodeSettings: Object.fromEntries(ids.map((id) => [id, settings])) };
       return { title, edit, goal: "downtime", risks: [] };

@@ -6,7 +6,12 @@ import { failureOf } from "#src/analysis/risks/risk-failure.ts";
 import { insufficientRedundancyRuleId, zoneOutageRuleId } from "#src/analysis/risks/rule-ids.ts";
 import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import { waitsFor } from "#src/analysis/what-if/waits-for.ts";
-import { redundancyAction, setInstancesFix, suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
+import {
+  redundancyAction,
+  setInstancesFix,
+  standbysForAllKeys,
+  suggestedTimeoutMs,
+} from "#src/core/component-api/rules/fixes.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -118,16 +123,16 @@ function addSpares(node: NodeFacts, lost: number, isDown: boolean): CandidateFix
   if (typeof members === "number")
     return members < majority ? settingsFix(id, `Run ${majority} members of ${name}`, { members: majority }) : null;
   if (typeof standbys === "number" && standbys < lost && !(Number(replicationFactor) > 1))
-    return standbysFix(node, lost);
+    return standbysFix(node, Math.max(lost, standbysForAllKeys(node.kind, settings, metrics)));
   const needed = lost + (isDown ? countAtTarget(metrics.demandUtilization * instances) : instances);
   const { fix } = setInstancesFix(node, node.role === "broker" ? clusterSize(needed) : needed);
   return fix === undefined ? null : { ...fix, node: id };
 }
 
-function standbysFix({ id, name, kind, settings, definition }: NodeFacts, standbys: number): CandidateFix {
+function standbysFix({ id, name, kind, settings, definition, metrics }: NodeFacts, standbys: number): CandidateFix {
   const title =
-    standbys === Number(settings["standbys"]) + 1
-      ? `${redundancyAction("standby", kind, definition.settings)} ${name}`
+    standbys === Number(settings["standbys"]) + standbysForAllKeys(kind, settings, metrics)
+      ? `${redundancyAction("standby", kind, definition.settings, { standbys })} ${name}`
       : `Run ${name} with ${formatQuantity(standbys, "standby")}`;
   return settingsFix(id, title, { standbys });
 }

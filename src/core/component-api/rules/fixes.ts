@@ -1,7 +1,7 @@
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { clusterSize } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { sum, type UnknownRecord } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { formatExactly, formatUnits } from "../captions.ts";
 import { replicationFactsOf } from "../deployment/replication-table.ts";
@@ -77,10 +77,26 @@ const redundancyActions = {
 export type RedundancyType = "standby" | keyof typeof redundancyActions;
 
 /** Returns the title of a fix that adds redundancy, without the component's name. */
-export function redundancyAction(type: RedundancyType, kind: string, settings: Settings = {}): string {
+export function redundancyAction(
+  type: RedundancyType,
+  kind: string,
+  settings: Settings = {},
+  change: Settings = {},
+): string {
   if (type !== "standby") return redundancyActions[type];
-  const article = Number(settings["standbys"]) > 0 ? "another" : "a";
-  return `Add ${article} standby to${shardsIn(kind, settings) > 1 ? " each shard of" : ""}`;
+  const current = Number(settings["standbys"] ?? 0);
+  const added = Number(change["standbys"] ?? 0) - current;
+  const amount = added > 1 ? formatUnits(added, "standby") : `${current > 0 ? "another" : "a"} standby`;
+  return `Add ${amount} to${shardsIn(kind, settings) > 1 ? " each shard of" : ""}`;
+}
+
+/** Returns the standbys that give every key a copy. A standby copies one instance, and the setting counts per shard. */
+export function standbysForAllKeys(
+  kind: string,
+  settings: UnknownRecord,
+  { units, partitions = 1 }: { readonly units: number; readonly partitions?: number },
+): number {
+  return units > 1 ? 1 : Math.max(1, Math.round(partitions / shardsIn(kind, settings)));
 }
 
 /** Formats the count that a fix sets: "3 instances", or "at least 3 instances" for a minimum. */
@@ -109,7 +125,9 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   if (change.type === "instance")
     return node.needsEveryInstance ? noFix : setInstancesFix(node, node.today.instancesRecommended ?? 2);
   const edit = { nodeSettings: { [id]: change.settings } };
-  return { fix: { ...actionTitle(redundancyAction(change.type, node.kind, definition.settings), name), edit } };
+  return {
+    fix: { ...actionTitle(redundancyAction(change.type, node.kind, definition.settings, change.settings), name), edit },
+  };
 }
 
 function needsThreeMembers({ settings, replicationMode }: Pick<NodeFacts, "settings" | "replicationMode">): boolean {
@@ -157,7 +175,8 @@ export function redundantSettings(node: UnprotectedNode): {
   // Also replicate the cache, or the new instances would take over some of the keys instead of acting as spares.
   if (role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside")
     return { type: "replica", settings: replicatedCacheSettings(instances, definition) };
-  if (settings["standbys"] === 0) return { type: "standby", settings: { standbys: 1 } };
+  if (settings["standbys"] === 0)
+    return { type: "standby", settings: { standbys: standbysForAllKeys(definition.kind, settings, node) } };
   return partitions > 1 ? null : { type: "instance", settings: { instances: 2 } };
 }
 

@@ -1,6 +1,7 @@
 import type { ResolvedDesign, ResolvedNode } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { replicationModeOf } from "#src/core/component-api/deployment/replication-table.ts";
 import type { ComponentKind, ReliabilitySpec } from "#src/core/component-api/kind.ts";
+import { standbysForAllKeys } from "#src/core/component-api/rules/fixes.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { withCommonCause } from "#src/core/engine/reliability/common-cause-failures.ts";
 import {
@@ -146,7 +147,8 @@ export function withExtraUnit(resolved: ResolvedDesign, node: ResolvedNode): Add
   if (mode === "none") return null;
   const isCluster = kind.role === "broker" && setting === "instances";
   const minStandbys = mode === "majority" && setting === "standbys" && settings["instances"] === 1 ? 2 : 0;
-  const count = isCluster ? clusterSize(currentCount + 1) : Math.max(minStandbys, currentCount + 1);
+  const added = setting === "standbys" ? standbysForAllKeys(kind.id, settings, kind.reliability(rawSettings)) : 1;
+  const count = isCluster ? clusterSize(currentCount + 1) : Math.max(minStandbys, currentCount + added);
   const changed = { ...(typeof rawSettings === "object" ? rawSettings : null), [setting]: count };
   if (kind.check(changed).length > 0) return null;
   return {
