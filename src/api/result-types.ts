@@ -25,17 +25,20 @@ export interface Analysis {
   };
   /** Max throughput as the answer shows it, unrounded. Null if no limit was found, or if requests fail below it. */
   readonly maxThroughputPerSecond: number | null;
-  /** The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts, if any. */
+  /** The lowest load at which a component saturates, an SLO is missed, or a retry storm starts, if any. */
   readonly loadLimit: {
     /**
      * Multiple of the peak load, just below the point where `cause` occurs. 0 if a latency SLO is missed at any load.
      */
     readonly load: number;
-    /** `ejection` means that a proxy's passive ejection fails 1% of its requests. */
-    readonly cause: "saturation" | "latency" | "retry-storm" | "ejection";
+    /**
+     * `availability` means that the requests that fail at this load break an availability SLO. `ejection` means that a
+     * proxy's passive ejection fails 1% of its requests.
+     */
+    readonly cause: "saturation" | "latency" | "availability" | "retry-storm" | "ejection";
     /** ID of the component that saturates, is overloaded by retries, or is ejected. */
     readonly node: string | null;
-    /** ID of the journey that misses its latency SLO. */
+    /** ID of the journey that misses its SLO. */
     readonly journey: string | null;
     /** Set if the analysis ran out of compute budget, so this limit and `maxLoadWithinTargets` may be too high. */
     readonly isUpperBound?: true;

@@ -59,7 +59,23 @@ describe("load limit", () => {
     expect(printed(reportOf(service(50, p99(1))))).toBe("No load meets the latency SLO of “j”.");
   });
 
-  it("doesn't depend on availability or the budget", () => {
+  it.each([
+    ["no latency SLO", {}],
+    ["a latency SLO that allows more failures", p99(1e5)],
+  ])("is where rejections break the availability SLO, with %s", (_, journey) => {
+    const api = serves(10, 1, { instances: 1, queueLimit: 10 });
+    const answers = reportOf({
+      ...service(30, { ...journey, availabilityTarget: 0.995 }),
+      nodes: [client, ["api", "service", api]],
+    });
+    const load = answers.report.loadLimit?.load ?? 0;
+    expect(printed(answers)).toMatch(/set by the availability SLO of “j”\.$/);
+    expect(reportAt(answers.analysis, load).verdict.passed).toBe(true);
+    expect(reportAt(answers.analysis, 1.001 * load).verdict.passed).toBe(false);
+    expect(answers.report.maxLoadWithinTargets).toBeGreaterThan(1.01 * load);
+  });
+
+  it("doesn't depend on outages or the budget", () => {
     const { report } = reportOf({ ...service(50), requirements: { availabilityTarget: 1, monthlyBudget: 1 } });
     expect(report.verdict.passed).toBe(false);
     expect(report.loadLimit).toEqual(reportOf(service(50)).report.loadLimit);

@@ -29,7 +29,7 @@ import { withAutoSizes } from "./auto-size.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
 import { demandAt } from "./demand.ts";
 import { findLoadLimitWarnings } from "./load-limit-warnings.ts";
-import { searchLoads } from "./load-searches.ts";
+import { hasJourneySlos, searchLoads } from "./load-searches.ts";
 import { withoutPeaks } from "./peak-rates.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { costsAt } from "./results/cost/monthly-costs.ts";
@@ -71,7 +71,7 @@ export interface PreparedAnalysis {
    * times.
    */
   maxLoadWithinTargets(): number | null;
-  /** The highest load before saturation, a missed latency SLO, or a retry storm. Null if nothing limits the load. */
+  /** The highest load before saturation, a missed SLO, or a retry storm. Null if nothing limits the load. */
   loadLimit(): LoadLimit | null;
   /**
    * The limits if auto-sized counts follow the load. Null if none does, or if a scenario or an earlier sizing fixes
@@ -128,7 +128,7 @@ export function prepareAnalysis(
   const collapse = once(() =>
     retryCollapse(compiled.value, prepared.value, saturationLoads(), loadIndependent.retrySafeLoads),
   );
-  const search = stepper(searchLoads(prepared.value, allSaturationLoads, () => loadIndependent.retrySafeLoads));
+  const search = stepper(searchLoads(compiled.value, prepared.value, allSaturationLoads, loadIndependent));
   const searchScaling = (withSlos: boolean): Generator<undefined, ScaledLimits | null, undefined> =>
     searchScaledLimits(
       analysis,
@@ -163,9 +163,9 @@ export function prepareAnalysis(
     }),
     maxLoadWithinTargets: () => search.finish().latency?.load ?? saturationLoads()[0]?.load ?? null,
     loadLimit: once(() => {
-      const { latency, retries, isComplete } = search.finish();
-      const limit = loadLimitOf(compiled.value, breaksFirst()[0], latency, retries, collapse());
-      return limit === null || isComplete ? limit : { ...limit, isUpperBound: true };
+      const found = search.finish();
+      const limit = loadLimitOf(compiled.value, breaksFirst()[0], found, collapse());
+      return limit === null || found.isComplete ? limit : { ...limit, isUpperBound: true };
     }),
     retryCollapse: collapse,
     retryStability: () => search.finish().retries,
@@ -279,8 +279,7 @@ export function* headlineInSteps(
 
 /** With `isHeadline`, the fields that `HeadlineReport` omits are left empty. */
 function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: ReportOptions, isHeadline = false) {
-  const hasTargets = analysis.prepared.model.journeys.some(({ latencyTargets }) => latencyTargets.length > 0);
-  const needsSearch = analysis.loadIndependent.retrySafeLoads.size > 0 || hasTargets;
+  const needsSearch = analysis.loadIndependent.retrySafeLoads.size > 0 || hasJourneySlos(analysis.compiled);
   const isPending = options.mayBePending === true && needsSearch && !analysis.isMaxLoadWithinTargetsKnown();
   const stability = isPending ? null : analysis.retryStability();
   const { compiled, loadIndependent, unmodeled, breaksFirst } = analysis;

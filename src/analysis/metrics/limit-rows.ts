@@ -117,8 +117,9 @@ function earlyRows(design: Design, report: HeadlineReport, first: FirstLimit | n
     const isFirst = limit === deciding && first?.cause === limit.cause;
     const id = isFirst ? first.node : limit.node;
     const cause = formatLimitCause(design, report, limit, "");
-    // The canvas and the answer name the component whose queueing breaks an SLO.
-    const slow = id !== null && limit.cause === "latency" ? limitSubject(design, report, id) : null;
+    // The canvas and the answer name the component whose queueing or rejections break an SLO.
+    const isSlo = limit.cause === "latency" || limit.cause === "availability";
+    const slow = id !== null && isSlo ? limitSubject(design, report, id) : null;
     return {
       id: id ?? "",
       members: id === null ? [] : equallyLoaded(design, report, id),

@@ -109,14 +109,14 @@ export interface Verdict {
   readonly slos: readonly SloResult[];
 }
 
-/** The lowest load that causes saturation, a missed latency SLO, a retry storm, or 1% errors from passive ejection. */
+/** The lowest load that causes saturation, a missed SLO, a retry storm, or 1% errors from passive ejection. */
 export interface LoadLimit {
   /** The highest safe load, as a multiple of peak load. 0 if a latency SLO is missed at any load. */
   readonly load: number;
-  readonly cause: "saturation" | "latency" | "retry-storm" | "ejection";
-  /** The component that saturates, is overloaded by retries, or is ejected. Null if the cause is latency or it's unknown. */
+  readonly cause: "saturation" | "latency" | "availability" | "retry-storm" | "ejection";
+  /** The component that saturates, is overloaded by retries, or is ejected. Null if the cause is an SLO or it's unknown. */
   readonly node: string | null;
-  /** The journey that misses its latency SLO. Null for other causes. */
+  /** The journey that misses its SLO. Null for other causes. */
   readonly journey: string | null;
   /** Set if the search for the load limit stopped early or a simulation found a failure, so the real limit may be lower. */
   readonly isUpperBound?: true;

@@ -75,5 +75,5 @@ export const maxThroughputByTemplate: Readonly<Record<string, number>> = {
   "slow-backend": 920,
   "queue-backlog": 250,
   "failover-lost-writes": 10000,
-  "late-autoscaling": 1180,
+  "late-autoscaling": 1170,
 };

@@ -1,3 +1,4 @@
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { MAX_EJECTION_LOSS } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
@@ -35,7 +36,7 @@ function* refineCurrentLimits(
   report: AnalysisReport,
   refined: ReadonlyMap<string, RefinedJourney>,
 ): Generator<undefined, RefinedLimits, undefined> {
-  const limits = yield* refineLatencyLimit(analysis, report, refined);
+  const limits = withMetAvailability(analysis, report, refined, yield* refineLatencyLimit(analysis, report, refined));
   const { ejectedNode = -1 } = analysis.retryStability() ?? {};
   const isCascading = withSolverFields(report).journeys.some(
     ({ id, errorRate }, index) =>
@@ -47,6 +48,22 @@ function* refineCurrentLimits(
   const node = analysis.compiled.model.nodeIds[ejectedNode] ?? null;
   const load = report.load * BELOW_SATURATION;
   return { ...limits, loadLimit: { load, cause: "ejection", node, journey: null, isUpperBound: true } };
+}
+
+/** If the refined journey meets its availability SLO, that SLO's limit is at least the current load. */
+function withMetAvailability(
+  { compiled }: PreparedAnalysis,
+  report: AnalysisReport,
+  refined: ReadonlyMap<string, RefinedJourney>,
+  limits: RefinedLimits,
+): RefinedLimits {
+  const limit = limits.loadLimit ?? report.loadLimit;
+  if (limit?.cause !== "availability" || limit.journey === null || limit.load >= report.load) return limits;
+  const { design } = compiled.resolved;
+  const target = availabilityTargetOf(design, design.journeys.get(limit.journey)) ?? 1;
+  const isMet = (refined.get(limit.journey)?.answeredRatio ?? 0) >= target;
+  const load = Math.min(report.load, limits.maxLoadWithinTargets ?? report.maxLoadWithinTargets ?? report.load);
+  return isMet ? { ...limits, loadLimit: { ...limit, load } } : limits;
 }
 
 /**
@@ -76,9 +93,10 @@ function* refineLatencyLimit(
     }),
   }));
   const search = yield* searchLoads(
+    compiled,
     { ...prepared, model: { ...prepared.model, journeys } },
     () => report.breakingLoads,
-    () => new Map(),
+    { retrySafeLoads: new Map(), journeyAvailability: analysis.loadIndependent.journeyAvailability },
   );
   const found = search.latency ?? { load: report.maxLoad ?? Number.POSITIVE_INFINITY, journey: null };
   const missing = targetsOf.findIndex((targets) => targets.some(({ met }) => !met));
@@ -91,8 +109,7 @@ function* refineLatencyLimit(
   const loadLimit = loadLimitOf(
     compiled,
     analysis.breaksFirst[0],
-    latency,
-    analysis.retryStability(),
+    { latency, availability: search.availability, retries: analysis.retryStability() },
     analysis.retryCollapse(),
   );
   const isUpperBound = !search.isComplete || report.loadLimit?.isUpperBound === true;

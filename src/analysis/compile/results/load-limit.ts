@@ -1,17 +1,16 @@
-import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
-import { BELOW_SATURATION, type LatencyLimit } from "#src/core/engine/solve/limits/slo-load-limit.ts";
+import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import type { LoadSearches } from "../load-searches.ts";
 import type { RetryCollapse } from "./retry-collapse.ts";
 
-/** Returns the lowest of the saturation, latency SLO, retry storm, and ejection limits, or null if there is none. */
+/** Returns the lowest of the saturation, SLO, retry storm, and ejection limits, or null if there is none. */
 export function loadLimitOf(
   { model }: CompiledDesign,
   bottleneck: SaturationPointReport | undefined,
-  latency: LatencyLimit | null,
-  retries: RetryStability | null,
+  { latency, availability, retries }: Omit<LoadSearches, "isComplete">,
   collapse: RetryCollapse,
 ): LoadLimit | null {
   const limits: LoadLimit[] = [];
@@ -31,6 +30,10 @@ export function loadLimitOf(
   if (latency !== null) {
     const journey = model.journeyIds[latency.journey ?? -1] ?? null;
     limits.push({ load: latency.load, cause: "latency", node: null, journey });
+  }
+  if (availability !== null) {
+    const journey = model.journeyIds[availability.journey ?? -1] ?? null;
+    limits.push({ load: availability.load, cause: "availability", node: null, journey });
   }
   const lowest = minBy(limits, (item) => item.load);
   // Random bursts start a storm well before the steady state disappears.

@@ -60,7 +60,7 @@ export const designMetrics = {
     replacement: (report) => (isLimitPending(report) ? "computing" : null),
     precision: (report) => throughputDigits(report, maxThroughputOf(report)),
     formula:
-      "The peak request rate × the highest load without saturation, a missed latency SLO, or a retry storm, rounded down. Auto-sized counts follow the load",
+      "The peak request rate × the highest load without saturation, a missed SLO, or a retry storm, rounded down. Auto-sized counts follow the load",
     substituted: (report, { design }): string => {
       const [{ loadLimit }, maxLoad, rate] = [limitsOf(report), maxLoadOf(report), maxThroughputOf(report)];
       if (loadLimit === null || !maxLoad) return formatLoadLimit(design, report);

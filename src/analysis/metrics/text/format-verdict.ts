@@ -283,8 +283,8 @@ export function formatLimitCause(
   { cause, node, journey, load }: LoadLimit,
   article = "the ",
 ): string {
-  if (cause === "latency")
-    return journey === null ? "a latency SLO" : `${article}latency SLO of ${journeyPhrase(design, journey)}`;
+  if (cause === "latency" || cause === "availability")
+    return journey === null ? "a latency SLO" : `${article}${cause} SLO of ${journeyPhrase(design, journey)}`;
   const { name, count } = node === null ? { name: "a component", count: 1 } : limitSubject(design, report, node);
   const limitBasis = itemById(report.nodes, node)?.limitBasis;
   if (cause === "saturation" && limitBasis !== undefined) return `${article}${limitNames[limitBasis]} of ${name}`;

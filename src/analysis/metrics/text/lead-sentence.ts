@@ -250,5 +250,5 @@ function describeCause(design: Design, { cause, journey, isUnscaled }: FirstLimi
   if (cause === "saturation") return "";
   if (cause === "retry-storm") return ", where a retry storm starts";
   if (cause === "ejection") return ", where passive ejection fails requests";
-  return `, where it breaks ${journey === null ? "a latency SLO" : `the latency SLO of ${journeyPhrase(design, journey)}`}`;
+  return `, where it breaks ${journey === null ? "a latency SLO" : `the ${cause} SLO of ${journeyPhrase(design, journey)}`}`;
 }

@@ -140,10 +140,8 @@ function excessesAt(
           Math.log((1 - successFraction + successFraction * tail) / (1 - percentile / 100 + SLACK));
         if (distribution === null) return [journey, Number.POSITIVE_INFINITY];
         const excessBound = excessOf(cantelliBound(distribution, ms));
-        worst = Math.max(
-          worst,
-          allowBound && excessBound < 0 ? excessBound : excessOf(new TailSampler(distribution).at(ms, "after")),
-        );
+        const isBoundEnough = ms === Number.POSITIVE_INFINITY || (allowBound && excessBound < 0);
+        worst = Math.max(worst, isBoundEnough ? excessBound : excessOf(new TailSampler(distribution).at(ms, "after")));
       }
       return [journey, worst];
     }),
