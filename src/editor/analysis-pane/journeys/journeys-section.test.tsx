@@ -156,3 +156,8 @@ test("a service's row shows a dash for its p99 during a simulation", async () =>
   const row = within(screen.getByRole("row", { name: /^Order service/ }));
   expect(row.getAllByRole("cell").at(-1)).toHaveTextContent(NO_VALUE);
 });
+
+test("the p99 latency is unbounded if every request waits in a backlog", async () => {
+  await renderEditor(sketchFrom("users reads 200/s -> api x2 (100/s each)"));
+  expect(await find("button", /^p99 of .*: Unbounded\. All requests are slow$/)).toBeVisible();
+});

@@ -8,6 +8,7 @@ import type { TrafficLine } from "#src/analysis/paths/traffic-table.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
+import { isBacklogged, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { findById, maxBy } from "#src/core/util/collections.ts";
@@ -31,8 +32,11 @@ export function p99Of(headline: HeadlineReport | null, id: string | null): P99 {
   const row = findRow<JourneyHeadline>(headline?.journeys, id);
   if (headline === null || row === undefined || row.offeredPerSecond === 0) return { text: NO_VALUE, problem: null };
   const { latencyMs, outcome } = row;
-  if (isFailing(headline.verdict, row))
-    return { text: formatWorstShare(outcome), problem: capitalize(describeOutcome(outcome)) };
+  if (isFailing(headline.verdict, row)) {
+    const isOnlySlow = outcome !== null && isBacklogged(outcome) && sharesOf(outcome).failed === 0;
+    const text = isOnlySlow ? formatMissingLatency(outcome) : formatWorstShare(outcome);
+    return { text, problem: capitalize(describeOutcome(outcome)) };
+  }
   const { targets = [] } = findById(headline.journeys, journeyIdOf(row.id)) ?? {};
   const text = latencyMs.p99 === null ? formatMissingLatency(outcome) : formatLatency(latencyMs.p99, targets);
   // If the total misses an SLO, the rows that are slower than it are the cause.
