@@ -7,6 +7,9 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { downtimeMinutesOf, formatEntryLine } from "./entry-text.ts";
 import { listedRisks } from "./listed-risks.ts";
+import { summarizeRisk } from "./risk-summary.ts";
+
+const redisStore = "Geo x3 (key-value store, product: redis)";
 
 function analyze(text: string) {
   const design = sketchFrom(text);
@@ -23,9 +26,44 @@ it("leads a group with its worst member, and names every other one", () => {
   expect(lines[0]).toBe(`Orders outage fails all requests. Down 2 h a year. Also: ${names.join(", ")}`);
 });
 
-it("names the consumer if the members have the same broker", () => {
+it("gives the titles of similar risks, which can be about other callers", () => {
   const { lines } = analyze("users writes 9/s -> api x3 ~> kafka x3 -> mail worker x2, audit worker x2");
-  expect(lines).toContainEqual(expect.stringMatching(/^A poison message .* Mail worker\. Also: Audit worker$/));
+  expect(lines).toContainEqual(expect.stringMatching(/ Mail worker\. Also: A poison message .* Audit worker$/));
+});
+
+it("gives the title of an outage that fails another journey", () => {
+  const { lines } = analyze(
+    "buyers 90/s -> shop x3 -> Orders (postgres) x1\nstaff 9/s -> admin x3 -> Audit (mysql) x1",
+  );
+  expect(lines[0]).toMatch(/^Orders outage .* Also: Audit outage /);
+});
+
+it("doesn't list other components' outages under data loss", () => {
+  const { lines } = analyze(`users reads 99/s writes 99/s -> api x3 -> ${redisStore}, postgres x1`);
+  expect(lines).toContainEqual(expect.stringMatching(/^A crash of Geo loses confirmed writes\. Also: Geo [^;]*$/));
+  expect(lines).toContainEqual(expect.stringMatching(/^PostgreSQL outage /));
+});
+
+it("offers a standby for each instance that has its own keys", () => {
+  const { risks } = analyze(`users reads 99/s writes 99/s -> api x3 -> ${redisStore}`);
+  expect(risks.find(({ rule }) => rule === "database.primary-down")?.fix).toMatchObject({
+    title: expect.stringMatching(/^Add 3\sstandbys to Geo$/),
+    edit: { nodeSettings: { geo: { standbys: 3 } } },
+  });
+});
+
+it("doesn't say that a next limit gets the traffic that an overload holds back", () => {
+  const { risks } = analyze("users 500/s -> api x1 (100/s each) -> auth x1 (service, 400/s each)");
+  const summaries = risks.filter(({ isNextLimit }) => isNextLimit).map(summarizeRisk);
+  expect(summaries).toEqual(["Demand is 125% of its capacity, but an overload upstream holds back the excess"]);
+});
+
+it("names the consumer if the members have the same broker", () => {
+  const workers = ["Mail", "Audit", "Billing", "Index", "Export"].map((name) => `${name} worker`);
+  const { lines } = analyze(`users writes 9/s -> api x3 ~> kafka x3 -> ${workers.join(" x2, ")} x2`);
+  expect(lines).toContainEqual(
+    `A poison message can block a partition in Mail worker. Similar risks: ${workers.slice(1).join(", ")}`,
+  );
 });
 
 it("gives the title of a single point of failure under the SLO that it helps to miss", () => {

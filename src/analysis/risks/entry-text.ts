@@ -22,6 +22,9 @@ export function formatRiskDowntime(risk: MergedRisk): string {
   return risk.merged ? `At least one is down ${duration}` : `Down ${duration}`;
 }
 
+/** A longer list of titles would bury the entry's own. */
+const maxSimilarTitles = 3;
+
 /** Example: "Also: Chart DB, Auth". Empty if the entry has one problem. */
 export function formatSimilar(design: Design, entry: RiskEntry): string {
   const { similar = [] } = entry;
@@ -39,9 +42,23 @@ export function formatSimilar(design: Design, entry: RiskEntry): string {
     isSinglePoint(risk)
       ? isSinglePoint(entry)
       : !isSinglePoint(entry) && (risk.topic !== undefined || risk.rule === entry.rule);
-  const needsTitle = (risk: MergedRisk): boolean => !isSameProblem(risk) || byName.get(nameOf(risk))?.length !== 1;
+  // A title can name a journey or a second component, which a bare name would seem to share.
+  const fitsTitle = isSinglePoint(entry)
+    ? similar.every((risk) => failsSameJourney(entry, risk))
+    : entry.category === "overload";
+  const showsTitles = !fitsTitle && similar.length <= maxSimilarTitles;
+  const needsTitle = (risk: MergedRisk): boolean =>
+    showsTitles || !isSameProblem(risk) || byName.get(nameOf(risk))?.length !== 1;
   const labels = similar.map((risk) => (needsTitle(risk) ? risk.title : nameOf(risk)));
-  return `Also: ${labels.join(similar.some(needsTitle) ? "; " : ", ")}`;
+  const heading = fitsTitle || similar.every(needsTitle) ? "Also" : "Similar risks";
+  return `${heading}: ${labels.join(similar.some(needsTitle) ? "; " : ", ")}`;
+}
+
+/** Whether an outage also fails the entry's worst journey, or neither fails any. */
+function failsSameJourney(entry: RiskEntry, risk: MergedRisk): boolean {
+  const [worst] = outageOf(entry)?.journeys ?? [];
+  const journeys = outageOf(risk)?.journeys ?? [];
+  return worst === undefined ? journeys.length === 0 : journeys.some(({ id }) => id === worst.id);
 }
 
 function subjectName(design: Design, risk: MergedRisk): string {

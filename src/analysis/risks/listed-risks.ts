@@ -6,7 +6,7 @@ import { ascending, groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { combineFixes } from "./combine-fixes.ts";
 import { type MergedRisk, mergeSets, unmerged } from "./merge-sets.ts";
-import { openRisks } from "./open-risks.ts";
+import { isOverload, openRisks } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 
 /** One entry of a risk list: its highest-ranked risk, with an impact that names the related ones. */
@@ -33,7 +33,7 @@ const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
   const rootOf = (risk: Risk): Risk => mergedOf.get(causeOf(risk, risks) ?? risk) ?? risk;
   const problems = [...groupBy(merged, (risk) => problemOf(rootOf(risk))).values()].map(withOutageFirst);
   const byRank = ascending(([lead]: readonly MergedRisk[]) => (lead === undefined ? 0 : merged.indexOf(lead)));
-  const firstSinglePoint = problems.findIndex((own) => own.some(isSinglePoint));
+  const firstSinglePoint = problems.findIndex(isSinglePointOutage);
   const followers = new Set(firstSinglePoint < 0 ? [] : problems.slice(firstSinglePoint));
   const patterns = groupBy(problems, (own) => patternOf(own, followers.has(own)));
   return [...patterns.values()].flatMap((own) => toEntry(own.toSorted(byRank)));
@@ -41,6 +41,15 @@ const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
 
 /** Returns an entry's risks as the report has them, with one for each member of a set. */
 export const membersOf = (entry: RiskEntry): readonly Risk[] => (entry.members ?? [entry]).flatMap(unmerged);
+
+/** Gives each overloaded component or set its own entry, as the editor lists and counts them. */
+export function splitOverloads(entries: readonly RiskEntry[]): readonly RiskEntry[] {
+  return entries.flatMap((entry) => {
+    if (!isOverload(entry)) return entry;
+    const problems = groupBy(entry.members ?? [entry], problemOf);
+    return [...problems.values()].flatMap((risks) => listedRisks(risks.flatMap(unmerged)));
+  });
+}
 
 /** Maximum number of findings to list in a summary. The rest are only counted. */
 const maxListedFindings = 7;
@@ -116,9 +125,14 @@ function patternOf(problem: readonly Risk[], followsSinglePoint: boolean): strin
   if (first.isNextLimit) return "next limit";
   // A managed service's equally serious outage can join the single points of failure, but never hides them behind it.
   const isRaised = followsSinglePoint && first.singlePointOfFailure !== undefined && first.severity === "high";
-  return isRaised || problem.some(isSinglePoint)
+  return isRaised || isSinglePointOutage(problem)
     ? "single point"
     : `${first.rule} ${first.outageUnderLoad === undefined}`;
+}
+
+/** A problem with another title, such as data loss, isn't a heading for other components' outages. */
+function isSinglePointOutage(problem: readonly Risk[]): boolean {
+  return problem[0]?.singlePointOfFailure !== undefined && problem.some(isSinglePoint);
 }
 
 const maxRelatedTitles = 4;

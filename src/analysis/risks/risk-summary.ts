@@ -96,8 +96,11 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
 /** Returns a risk's impact in one short line, without a final period. */
 export function summarizeRisk(risk: MergedRisk): string {
   const { rule, evidence, impact } = risk;
+  const firstSentence = impact.replace(/\.(\s.*)?$/s, "");
+  // A rule's summary would say that the component gets traffic that never arrives.
+  if (risk.isNextLimit) return firstSentence;
   const ofSet = risk.merged && risk.set?.text.summary;
   if (ofSet !== undefined) return ofSet;
   const read: EvidenceReader = (key) => (typeof evidence[key] === "number" ? evidence[key] : null);
-  return outageOf(risk)?.summary ?? summaries[rule]?.(read) ?? impact.replace(/\.(\s.*)?$/s, "");
+  return outageOf(risk)?.summary ?? summaries[rule]?.(read) ?? firstSentence;
 }

@@ -7,10 +7,10 @@ import {
   listedRisks,
   managedOutagesIn,
   membersOf,
-  problemOf,
   type RiskEntry,
   singlePointName,
   singlePointsIn,
+  splitOverloads,
 } from "#src/analysis/risks/listed-risks.ts";
 import { type MergedRisk, unmerged } from "#src/analysis/risks/merge-sets.ts";
 import { formatRiskCount, isOverload, openRisks, openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
@@ -23,7 +23,6 @@ import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { showFailure } from "#src/editor/shared/question-actions.ts";
@@ -72,7 +71,7 @@ export function OpenRisks() {
   const shown =
     query === "" ? candidates : candidates.flatMap(rowsOf).filter((risk) => searchTextOf(design, risk).includes(query));
   const isFiltered = filterName !== null || query !== "";
-  const entries = shown.flatMap((entry) => (isOverload(entry) ? splitByCause(entry) : entry));
+  const entries = splitOverloads(shown);
   const overloads = entries.filter(isOverload);
   const others = entries.filter((risk) => !isOverload(risk)).sort(bySeverity);
   return (
@@ -113,11 +112,6 @@ export function OpenRisks() {
 }
 
 const rowsOf = (entry: RiskEntry): readonly MergedRisk[] => entry.members ?? [entry];
-
-/** Gives each component or set its own row. */
-function splitByCause(entry: RiskEntry): readonly RiskEntry[] {
-  return [...groupBy(rowsOf(entry), problemOf).values()].flatMap((risks) => listedRisks(risks.flatMap(unmerged)));
-}
 
 function describeNoSinglePoints(findings: readonly Risk[]): string {
   const acceptedCount = singlePointsIn(findings).length;

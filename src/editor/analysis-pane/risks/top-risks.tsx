@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { formatRiskDowntime, formatSimilar } from "#src/analysis/risks/entry-text.ts";
-import { listedRisks } from "#src/analysis/risks/listed-risks.ts";
+import { listedRisks, splitOverloads } from "#src/analysis/risks/listed-risks.ts";
 import { otherRisks } from "#src/analysis/risks/other-risks.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
@@ -32,7 +32,7 @@ export function TopRisks(): ReactElement {
   // Filter before merging, because an entry has only the components of its first risk.
   const relevant = used ? findings.filter(({ nodes: [id] }) => id === undefined || used.includes(id)) : findings;
   const risks = headline === null ? [] : otherRisks(design, headline, relevant).slice(0, maxRows);
-  const count = listedRisks(findings).length;
+  const count = splitOverloads(listedRisks(findings)).length;
   function showAll(): void {
     showFindingsOf(session, null);
     session.showPage("risks");
