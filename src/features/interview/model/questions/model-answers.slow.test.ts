@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { loadModelAnswer } from "./load-model-answer.ts";
 import { questionEntries } from "./question-catalog.ts";
+import { loadReferenceDesign } from "./question-designs.ts";
 import { readQuestion } from "./read-question.ts";
 
 const questions = await Promise.all(questionEntries.map(({ id }) => questionOf(id)));
@@ -25,6 +26,17 @@ test.each(designQuestions)("the model answer of $id is valid and complete", asyn
     expect(Object.values(hints)).not.toContain("");
     expect([options.length >= 2, sources.length >= 1]).toEqual([true, true]);
   }
+});
+
+test("a reference design names its entities as the data model does, unless the model leaves them out", async () => {
+  const unlisted: string[] = [];
+  for (const question of designQuestions) {
+    const modeled = (question.entities ?? []).map(({ name }) => name.toLowerCase());
+    const { entities } = await loadReferenceDesign(question);
+    for (const { name = "" } of entities.values())
+      if (!modeled.includes(name.replaceAll(" ", "").toLowerCase())) unlisted.push(`${question.id}: ${name}`);
+  }
+  expect(unlisted.toSorted()).toEqual(["file-sync: Chunk hash", "ticket-booking: Admission"]);
 });
 
 const chat = JSON.stringify({ ...(await questionOf("chat")), answer: await loadModelAnswer("chat") });
