@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { checksum } from "#src/core/util/checksum.ts";
 import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { findQuestionGap } from "#src/features/interview/model/conversation/gap-question.ts";
@@ -20,6 +21,12 @@ import { currentSpec } from "#src/features/interview/model/round/requirement-cha
 import type { CandidateSession } from "./candidate-session.ts";
 import { evaluationRequest } from "./live-evaluator.ts";
 
+/** For a question without hints of its own, such as a prediction. Its ID can be too long for a hint's `item`. */
+function generalHints(questionId: string): HintSet {
+  const text = "Follow the request through your diagram. What does each step need, and can it handle its load?";
+  return { item: `asked ${checksum(questionId)}`, texts: { 1: text, 2: "", 3: "" }, at: [] };
+}
+
 /** Resolves to the next hint for the open failure, the open topic, or else the diagram, or to why there's none. */
 export async function nextHint(
   design: Design,
@@ -30,8 +37,7 @@ export async function nextHint(
   const asked = findOpenGap(round);
   if (open !== null && asked === null) {
     const dive = findById(deepDivesOf(recording.question), deepDiveIdOf(open));
-    if (dive === undefined) return "Follow the request through your diagram, and ask what each step waits for.";
-    return nextOf(deepDiveHints(dive), round);
+    return nextOf(dive === undefined ? generalHints(open.id) : deepDiveHints(dive), round);
   }
   const thrown = findActiveCurveball(round);
   if (thrown?.curveball.repair) {
