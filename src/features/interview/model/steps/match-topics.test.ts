@@ -82,6 +82,12 @@ test("a question about daily active riders gets the users fact", async () => {
   expect(replyTo("How many daily active riders and drivers?", ride)).toMatchObject({ topic: "users" });
 });
 
+test("a question about a photo that shows up late gets the consistency fact", async () => {
+  const photos = await startCurrentRecording("photo-sharing");
+  const text = "Is it OK if a new photo shows up in feeds a few seconds late?";
+  expect(replyTo(text, photos)).toMatchObject({ topic: "consistency" });
+});
+
 test("a question that the prompt answers gets that sentence", () => {
   const text = "Couriers deposit 2.5 million parcels a day.";
   const recording = { ...tickets, question: promptQuestion("Lockers", `Design parcel lockers. ${text}`) };

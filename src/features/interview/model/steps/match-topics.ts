@@ -32,7 +32,7 @@ const vocabulary: Readonly<Record<Topic, { readonly strong: string; readonly wea
   },
   consistency: {
     strong:
-      "consisten*, inconsisten*, acid, lineariz*, agree; stale*, eventual*, fresh*, refresh*, up to date, out of date, outdated, lag*, behind, immediate*, right away, instantly, propagat*, take effect, how current, how live, be live, visible, appear*, show up, reflect*, a while; ordering, ordered, in order, out of order, same order, reorder*, fifo; duplicat*, dedup*, exactly once, least once, most once, idempoten*, twice, double, oversell*, overbook*, unique*, collision*; conflict*, race, wins, tie, ties; durab*, loss, lose, losing, lost, drop*, rpo; own write*, see their own; delivery guarantee*, semantics; accura*, approximat*, exact, precis*, how strict*, overshoot*",
+      "consisten*, inconsisten*, acid, lineariz*, agree; stale*, eventual*, fresh*, refresh*, up to date, out of date, outdated, lag*, behind, immediate*, right away, instantly, propagat*, take effect, how current, how live, be live, visible, appear*, show up, shows up, showing up, reflect*, a while; ordering, ordered, in order, out of order, same order, reorder*, fifo; duplicat*, dedup*, exactly once, least once, most once, idempoten*, twice, double, oversell*, overbook*, unique*, collision*; conflict*, race, wins, tie, ties; durab*, loss, lose, losing, lost, drop*, rpo; own write*, see their own; delivery guarantee*, semantics; accura*, approximat*, exact, precis*, how strict*, overshoot*",
     weak: "guarantee*, strong*, strict*, same, see, correct*, how soon, how quick*, two, both, ok if, okay if, fine if, delay*",
   },
   keeping: {
