@@ -51,7 +51,7 @@ test("a candidate repairs a failure by drawing its hint with the mouse", async (
   await page.mouse.up();
 
   await button(page, "Confirm and continue").click();
-  await expect(chat.getByRole("status")).toContainText("Your design handles this.", { timeout: 40_000 });
+  await expect(chat.getByRole("status")).toContainText("Your design handles this for “", { timeout: 40_000 });
   await button(page, "Continue").click();
   await expect(chat).toContainText("Your repair works.");
 });

@@ -14,22 +14,25 @@ import { isWaitedFor } from "../evaluation/is-waited-for.ts";
 import { isIn } from "../evaluation/node-queries.ts";
 import { isShardedByCount } from "../evaluation/sketch/unclear-standby.ts";
 
-/** Describes the failure of a component or a set in the candidate's own names. Returns null if only its author can. */
+/**
+ * Describes the failure of a component or a set in the candidate's own names, without capitalizing the first word.
+ * Returns null if only its author can.
+ */
 export function describeFailure(analyzed: AnalyzedDesign, effects: readonly ScenarioEffect[]): string | null {
   const { design } = analyzed;
   const [{ type, target = "", amount } = { type: "partition" }] = effects;
   if (effects.some((effect) => effect.type !== type) || type === "partition") return null;
   const name = joinWithAnd(nodeNames(design, targetsOf(effects)));
   const isSet = effects.length > 1;
-  if (type === "slow") return `Now ${name} ${isSet ? "become" : "becomes"} ${amount ?? 10}× slower.`;
+  if (type === "slow") return `${name} ${isSet ? "become" : "becomes"} ${amount ?? 10}× slower.`;
   const extent = amount || hasStandby(analyzed, target) ? "one instance of " : "";
   if (type === "cold")
-    return isSet ? `Now ${name} restart and come back empty.` : `Now ${extent}${name} restarts and comes back empty.`;
+    return isSet ? `${name} restart and come back empty.` : `${extent}${name} restarts and comes back empty.`;
   if ((amount ?? 1) !== 1) return null;
-  if (isSet) return `Now ${name} go down.`;
-  if (!extent && isIn(design, target, "server")) return `Now ${name} goes down: every instance, in every zone.`;
-  if (type === "errors") return `Now all of ${name} goes down.`;
-  return `Now ${extent}${name} goes down.`;
+  if (isSet) return `${name} go down.`;
+  if (!extent && isIn(design, target, "server")) return `${name} goes down: every instance, in every zone.`;
+  if (type === "errors") return `all of ${name} goes down.`;
+  return `${extent}${name} goes down.`;
 }
 
 /** The numbers that decide a prediction, and that a diagram doesn't show. */

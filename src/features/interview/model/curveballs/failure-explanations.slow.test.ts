@@ -68,6 +68,12 @@ test("a second bucket is a repair only if it gets the photos", async () => {
   expect(after("CDN, S3 -> Second bucket").holds).toBe(true);
 });
 
+test("a failure that its journey survives names the other journeys that it takes down", async () => {
+  const text = "Users -> Load balancer -> Backend -> Redis, Postgres, S3\nUsers -> CDN -> S3";
+  const { result } = await prepare("photo-sharing", text, "shard-gone");
+  expect(result).toMatchObject({ holds: true, scope: "for “Load a photo”, but “Share a photo” is down" });
+});
+
 test("a cache's misses fail while its database is down, but the event can accept that", async () => {
   const { event, result } = await prepare("social-feed", feed, "profiles-down");
   expect([outcomesOf(event), result.holds]).toEqual([["fails", "nothing"], true]);
@@ -102,6 +108,7 @@ test("the next step for a wrong prediction states the outcome and why it passes"
   expect(isMet).toBe(false);
   expect(advice).toMatch(/backlog for Dispatch worker reaches [\d,]+ messages.*This work can wait/);
   expect(evidence).not.toContain("This work can wait");
+  expect(evidence).toMatch(/ for “[^”]+”\.$/);
 });
 
 test("a failure counts as repaired only if the design survived it after a change", async () => {

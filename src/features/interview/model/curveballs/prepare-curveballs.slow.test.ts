@@ -85,7 +85,7 @@ test("an older live recording gets the authored main events, and then the least 
 
 test("an interviewer can take down a whole replicated database", () => {
   const event = prepareFailure({ ...request, nodeId: "rides-db", type: "down" }) ?? expect.unreachable();
-  expect([event.curveball.says, outcomesOf(event)]).toEqual(["Now all of Rides DB goes down.", ["fails"]]);
+  expect([event.curveball.says, outcomesOf(event)]).toEqual(["All of Rides DB goes down.", ["fails"]]);
 });
 
 test("a curveball from an older question file keeps its own pass criteria", () => {

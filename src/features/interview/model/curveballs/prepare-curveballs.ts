@@ -1,6 +1,7 @@
 import { journeyPhrase } from "#src/core/design/names.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById, joinNonEmpty, maxBy } from "#src/core/util/collections.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type AnalysisRequest, analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
@@ -69,7 +70,7 @@ export function prepareFailure(request: FailureRequest): PreparedCurveball | nul
   const type = request.type === "down" && hasStandby(analyzed, target) ? "errors" : request.type;
   const effect = { type, target } as const;
   const selector = { type, parts: [node.kind], take: "fullest" } as const;
-  const description = describeFailure(analyzed, [effect]) ?? "";
+  const description = capitalize(describeFailure(analyzed, [effect]) ?? "");
   const curveball = genericFailure(`${type}-${checksum(target)}`, selector, genericIdeas[request.type], description);
   return withPrediction(analyzed, request, { curveball, effects: [effect] });
 }
@@ -99,7 +100,9 @@ function withPrediction(
 
   const { holds, found } = worst;
   const { journey } = worst.path;
-  const description = (hitsOne(curveball) && describeFailure(analyzed, effects)) || curveball.says;
+  const described = hitsOne(curveball) ? describeFailure(analyzed, effects) : null;
+  const description = described === null ? curveball.says : capitalize(described);
+  const opening = described === null ? curveball.says : `Now ${described}`;
   const asks = `What happens to ${journeyPhrase(design, journey)}, as you drew it?`;
   const accepted = [...worst.outcomes];
   // If the author expects a cache to hold everything, as with a registry, it's fair to ignore its misses.
@@ -110,7 +113,7 @@ function withPrediction(
   const prediction: FollowUpQuestion = {
     id: predictionId(curveball.id),
     dimension: effect.type === "traffic" ? "scale" : "failure",
-    text: joinNonEmpty([description, describeGivens(analyzed, effects, worst), asks], " "),
+    text: joinNonEmpty([opening, describeGivens(analyzed, effects, worst), asks], " "),
     about: [...targets, journey],
     weight: 1,
     answer: {

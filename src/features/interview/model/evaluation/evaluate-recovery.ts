@@ -1,5 +1,6 @@
+import { describeDownJourneys } from "#src/analysis/what-if/describe-journey-impact.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
@@ -14,6 +15,7 @@ import { findLostResult } from "./entities/check-entity.ts";
 import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
 import { assessImpact, solveFailure } from "./failures/assess-impact.ts";
 import { addedSince, findTargets, nodesOn, pathsOf, targetsOf } from "./failures/find-targets.ts";
+import type { SolvedFailure } from "./failures/list-findings.ts";
 import { categoryOf, isIn, isJourneyConnected, namesOf } from "./node-queries.ts";
 import { adviseOnOverload } from "./overloaded-nodes.ts";
 import { scaleStateless } from "./sketch/size-components.ts";
@@ -27,6 +29,8 @@ export interface ActiveCurveball extends TargetedCurveball {
 /** A failure event has `advice` only if it overloads a component. `hintRepair` covers the rest. */
 export interface Recovery extends CheckResult {
   readonly marks?: readonly AnswerMark[];
+  /** The one journey that a failure is checked for, and the others that it takes down. */
+  readonly scope?: string;
   /** A sketch with the instances that it has during a curveball that shows metrics. */
   readonly scaledDesign?: Design;
 }
@@ -63,7 +67,14 @@ export function evaluateRecovery(
   const reason = holds || solved.hasUnfitStandby ? null : explainAddition(analyzed.design, failure, path);
   const advice =
     busiest && saturates(busiest.utilization) ? adviseOnOverload(analyzed, ownerId(busiest.node)) : undefined;
-  return { holds, found: joinNonEmpty([found, reason], ". "), ...definedFields({ advice }), ...shown };
+  const scope = describeScope(solved, journey);
+  return { holds, found: joinNonEmpty([found, reason], ". "), scope, ...definedFields({ advice }), ...shown };
+}
+
+/** Example: "for “Load a photo”, but “Share a photo” is down". */
+function describeScope({ design, consequence }: SolvedFailure, journey: string): string {
+  const others = consequence.journeys.filter(({ id }) => id !== journey);
+  return joinNonEmpty([`for ${journeyPhrase(design, journey)}`, describeDownJourneys(design, others)], ", but ");
 }
 
 /** Analyzes a design under a curveball's effects. A sketch's stateless components scale to meet them. */

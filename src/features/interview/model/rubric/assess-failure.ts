@@ -1,8 +1,10 @@
+import { journeyPhrase } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { awaitsPrediction, findPrediction } from "../curveballs/throw-curveball.ts";
 import { assessAnswer } from "../follow-ups/assess-follow-ups.ts";
 import type { Recording } from "../recording/recording.ts";
+import { lastDesign } from "../recording/replay.ts";
 import { allMet } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";
 import { formatRecovery, hasPassCriteria, type ThrownCurveball } from "../round/prompt-state.ts";
@@ -20,7 +22,8 @@ export function assessFailure(recording: Recording, round: Round, thrown: Thrown
   const prediction =
     question &&
     assessAnswer(recording, survival.isMet ? { ...question, asked: { ...question.asked, worked: "" } } : question);
-  const outcome = survival.isMet !== null && `${capitalize(formatRecovery(thrown))}.`;
+  const scope = curveball.journey ? ` for ${journeyPhrase(lastDesign(recording), curveball.journey)}` : "";
+  const outcome = survival.isMet !== null && `${capitalize(formatRecovery(thrown))}${scope}.`;
   const repair = curveball.repair?.idea ?? "Change the design so that it keeps working through this event.";
   return {
     ...prediction,

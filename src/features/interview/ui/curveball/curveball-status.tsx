@@ -45,6 +45,7 @@ export function CurveballStatus({ thrown }: { readonly thrown: ThrownCurveball }
 function describeStatus(result: Recovery | null, feedback: string | undefined): string {
   if (result === null) return "Checking your design…";
   const found = `${result.found}.`;
-  const next = result.holds ? "Your design handles this." : "Fix it on the canvas.";
+  const handled = joinNonEmpty(["Your design handles this", result.scope], " ");
+  const next = result.holds ? `${handled}.` : "Fix it on the canvas.";
   return joinNonEmpty([found !== feedback && found, next], " ");
 }
