@@ -15,7 +15,7 @@ import { takeHomeCopy } from "../room/disclosed-question.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { nextBranch } from "./branches.ts";
 import { deepDivesOf } from "./deep-dive-state.ts";
-import { listMissedPoints } from "./self-assessment.ts";
+import { formatMissedPoint, listMissedPoints } from "./self-assessment.ts";
 
 const start = appendSteps(await startWithModelAnswer(), { type: "phase", phase: "deepen" });
 const dive = required(deepDivesOf(start.question)[0], "topic");
@@ -25,6 +25,10 @@ const dueId = (recording: Recording) => nextBranch(recording, roundOf(recording.
 test("the comparison follows the follow-up, and comes once", () => {
   const stages = [appendDeepDive(start, right), answered, appendComparison(answered)];
   expect(stages.map(dueId)).toEqual([`branch ${dive.id}`, `comparison ${dive.id}`, undefined]);
+});
+
+test("a missed point is credited to the model answer", () => {
+  expect(formatMissedPoint("You addressed popular users.")).toBe("The model answer addressed popular users.");
 });
 
 test("a live or take-home candidate gets no comparison", () => {

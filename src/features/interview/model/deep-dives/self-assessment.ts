@@ -68,4 +68,4 @@ export function describeSelfAssessment({ points, isExplained, missed }: SelfAsse
 }
 
 /** A checklist addresses the candidate, so a missed point would read as something that they did. */
-export const formatMissedPoint = (point: string): string => point.replace(/^You /, "A strong answer ");
+export const formatMissedPoint = (point: string): string => point.replace(/^You /, "The model answer ");

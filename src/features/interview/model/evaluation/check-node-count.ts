@@ -4,6 +4,7 @@ import { journeyPhrase } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { idsOf, sumBy } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
@@ -44,11 +45,13 @@ export function checkNodeCount(test: TestOfType<"has">, analyzed: AnalyzedDesign
     };
   }
   const at = idsOf(matches);
+  const shards = sumBy(matches, (match) => (match.isPerShard ? match.count : 0));
+  const sharding = shards > matches.length ? `, with ${formatCount(shards)} shards` : "";
   return (
     checkOrigins(test, at, analyzed) ?? {
       holds: count >= minCount && count <= (atMost ?? Number.POSITIVE_INFINITY),
       at,
-      found: `${subject} has ${count < minCount ? "only " : ""}${namesOf(design, at)}`,
+      found: `${subject} has ${count < minCount ? "only " : ""}${namesOf(design, at)}${sharding}`,
     }
   );
 }

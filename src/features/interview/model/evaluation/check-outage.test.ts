@@ -74,3 +74,14 @@ test("a partly failed journey's miss starts with the journeys that the outage ta
   );
   expect(found).toMatch(/^If Bookings DB fails, “Hold seats” and “Pay for held seats” are unavailable\. Also, \d+% of/);
 });
+
+test("a condition that holds says why: the requests that still succeed, or the shards", async () => {
+  const recording = await startCurrentRecording("photo-sharing");
+  const { question } = recording;
+  const spec = specOf(recording);
+  const design = drawSketch("Users -> lb -> api -> redis, photos db (4 shards), s3\nUsers -> cdn -> s3", spec);
+  const conditions = evaluateConditions(analyzeRequest({ design, question, spec }), question, spec, "mid");
+  const foundBy = (id: string) => conditions.find((condition) => condition.id === id)?.result.found;
+  expect(foundBy("one-machine-database-fails")).toMatch(/fails, 95% of “Open a profile” requests still succeed$/);
+  expect(foundBy("every-shard-half-its")).toMatch(/, with 4 shards$/);
+});

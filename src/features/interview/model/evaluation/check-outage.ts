@@ -1,12 +1,13 @@
-import { describeOutcome } from "#src/analysis/metrics/text/outcome-text.ts";
+import { describeOutcome, formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { isVendorScaled } from "#src/analysis/metrics/text/resource-text.ts";
 import { describeJourneyImpact } from "#src/analysis/what-if/describe-journey-impact.ts";
 import type { Outage } from "#src/analysis/what-if/outage.ts";
-import type { Consequence, Verdict } from "#src/analysis/what-if/outage-impact-types.ts";
+import type { Consequence, JourneyConsequence, Verdict } from "#src/analysis/what-if/outage-impact-types.ts";
 import { failsMoreOften, isUnusable } from "#src/analysis/what-if/outcome-change.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyRequests, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { isDown } from "#src/core/engine/model/journey-outcome.ts";
+import { isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { findById, indexById, maxBy, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -95,11 +96,11 @@ export function checkOutage(
   const after = impact?.after;
   const isOnlySlow = worst.verdict === "lost" && after !== undefined && !isDown(after);
   const outcome = isOnlySlow ? `can't keep up: ${describeOutcome(after)}` : outcomes[worst.verdict];
+  const holds = !worst.isMiss;
   const result =
     worst.verdict === "degraded" && impact && failsMoreOften(impact)
-      ? capitalize(describeJourneyImpact(design, impact))
+      ? describePartialFailure(design, impact, holds)
       : `${name} ${outcome}`;
-  const holds = !worst.isMiss;
   // A partial failure alone would point at the cache that hides the rest, instead of at the outage.
   const down = holds || worst.verdict === "lost" ? [] : worst.journeys.filter(({ after }) => isDown(after));
   const others = down.filter(({ id }) => id !== journey).map(({ id }) => quoteJourney(design, id));
@@ -113,6 +114,13 @@ export function checkOutage(
     ...(!holds && { cause: `outage ${target}` }),
     ...(!holds && extent === "one" && scope !== "zone" && { advice: adviseRedundancy(analyzed, target) }),
   };
+}
+
+/** A condition that holds states the requests that still succeed, because they're the reason that it holds. */
+function describePartialFailure(design: Design, impact: JourneyConsequence, holds: boolean): string {
+  if (!holds) return capitalize(describeJourneyImpact(design, impact));
+  const succeeded = formatShare(1 - sharesOf(impact.after).failed);
+  return `${succeeded} of ${journeyRequests(design, impact.id)} still succeed`;
 }
 
 function describeAssumed(analyzed: AnalyzedDesign, journey: string): string {

@@ -35,7 +35,7 @@ export function errorFactor(estimate: number, value: number): number {
   return estimate === value ? 1 : Math.max(estimate / value, value / estimate);
 }
 
-/** Examples: "within 1%", "3× too low, but the right order of magnitude". */
+/** Examples: "within 1%", "3× too low". */
 export function describeEstimateError(estimate: number, value: number): string {
   const factor = errorFactor(estimate, value);
   const direction = estimate < value ? "too low" : "too high";
@@ -43,6 +43,5 @@ export function describeEstimateError(estimate: number, value: number): string {
   if (factor <= 1.25) return `within ${Math.ceil((100 * Math.abs(estimate - value)) / value)}%`;
   if (!Number.isFinite(factor)) return direction;
   const times = `${formatCount(factor, { digits: 2 })}× ${direction}`;
-  if (factor <= toleranceFactor) return `${times}, close enough`;
-  return factor <= 10 ? `${times}, but the right order of magnitude` : times;
+  return factor <= toleranceFactor ? `${times}, close enough` : times;
 }

@@ -100,15 +100,18 @@ export function checkEndpoints(design: Design, spec: Design, question: Question)
   if (count === 0 || journeys.length === 0) return null;
   const covered = listEndpoints(design).map((endpoint) => journeyOf(endpoint, journeys, question));
   const missing = excluding(journeys, covered);
-  const advice = "Decide how a client starts each journey: with a request, an open connection, or an event.";
-  if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice };
-  return count + missing.length === journeys.length
-    ? { isMet: false, evidence: `Your API has no endpoint for ${quoteNames(spec, missing)}.`, advice }
-    : { isMet: null, evidence: describeUnreadApi(spec, missing, question), advice };
+  const generalAdvice = "Give each feature an endpoint.";
+  if (missing.length === 0) return { isMet: true, evidence: "Your API covers every journey.", advice: generalAdvice };
+  const names = quoteNames(spec, missing);
+  if (count + missing.length === journeys.length) {
+    const advice = withModelEndpoints(`Add an endpoint for ${names}.`, missing, question);
+    return { isMet: false, evidence: `Your API has no endpoint for ${names}.`, advice };
+  }
+  const unread = `I can't tell which endpoint serves ${names}, so your API isn't assessed.`;
+  return { isMet: null, evidence: withModelEndpoints(unread, missing, question), advice: generalAdvice };
 }
 
-function describeUnreadApi(spec: Design, unmatched: readonly Journey[], { answer }: Question): string {
-  const lead = `I can't tell which endpoint serves ${quoteNames(spec, unmatched)}, so your API isn't assessed.`;
+function withModelEndpoints(lead: string, unmatched: readonly Journey[], { answer }: Question): string {
   const endpoints = (answer?.api ?? []).filter(({ journey }) => findById(unmatched, journey));
   const names = endpoints.map(({ method, path }) => `${method} ${path}`);
   return names.length === 0 ? lead : `${lead} The model answer uses ${names.join(", ")}.`;

@@ -38,8 +38,9 @@ export function checkFeatures({ start, question }: Recording, round: Round, desi
   const advice = "Name the main read and the main write first, because they shape the design.";
   if (missed.length === 0) return { isMet: true, evidence: "Your requirements cover the main features.", advice };
   const names = quoteNames(start, missed);
+  const matched = `${journeys.length - missed.length} of the ${journeys.length} main features`;
   return missed.length <= journeys.length / 2
-    ? { isMet: true, evidence: `Make sure that your design covers ${names}.`, advice }
+    ? { isMet: true, evidence: `Your requirements match ${matched}, but not ${names}.`, advice }
     : { isMet: null, evidence: `I can't match your requirements to ${names}, so they're not assessed.`, advice };
 }
 

@@ -120,6 +120,21 @@ test.each([
   expect(result(write(`API\n${api}`, { ...bare, question }), "api journeys")).toBe(true);
 });
 
+test("names the feature that the notes lack, and the endpoint to add", async () => {
+  const bare = await startCurrentRecording("photo-sharing");
+  const question = (await fetchQuestion("photo-sharing")) ?? bare.question;
+  const checkOf = (text: string, id: string) =>
+    assessScope(write(text, { ...bare, question }), roundOf([]), true).find((item) => item.id === id);
+  expect(checkOf("Requirements\n- Upload a photo\n- Open a profile", "features")).toMatchObject({
+    isMet: true,
+    title: expect.stringContaining("at least half"),
+    evidence: "Your requirements match 2 of the 3 main features, but not “Load a photo”.",
+  });
+  expect(checkOf("API\nPOST /photos\nGET /users/{id}/photos", "api journeys")?.advice).toBe(
+    "Add an endpoint for “Load a photo”. The model answer uses GET /media/{objectKey}/{size}.",
+  );
+});
+
 test("shows the model API if it can't read the candidate's", async () => {
   const bare = await startCurrentRecording("collaborative-editor");
   const question = (await fetchQuestion("collaborative-editor")) ?? bare.question;
