@@ -18,7 +18,7 @@ interface EvidenceProps {
 function describeAside(item: ReviewItem, { uncredited }: Area): string {
   if (uncredited.includes(item)) return item.isSkipped ? "Skipped, no credit" : "No credit";
   if (isDeepDive(item)) return item.isSkipped ? "Not asked" : "Show answers";
-  if (item.kind === "curve ball" && item.isMet === false && !item.isForfeited)
+  if (item.isUnhandled !== undefined && item.isMet === false && !item.isForfeited)
     return item.isUnhandled ? "Not fixed" : "Prediction missed";
   return isOptional(item) ? "Optional" : "";
 }
