@@ -50,8 +50,8 @@ test("the title of the condition on load says that it assumes a resize", () => {
   });
 });
 
-test("the condition and the failure both report the feeds that fail without the profile database", () => {
-  expect(resultOf("store-profiles-lost-feeds")?.found).toContain("20% of “Open the feed” requests fail");
+test("the condition and the failure agree on the feeds that fail without the profile database", () => {
+  expect(resultOf("store-profiles-lost-feeds")?.found).toContain("80% of “Open the feed” requests still succeed");
   expect(failureOf("profiles-down")?.prediction?.worked).toContain("20% of “Open the feed” requests fail");
 });
 
