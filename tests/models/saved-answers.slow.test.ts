@@ -61,6 +61,7 @@ test("the total of a spike's fixes is a minimum if a quota increase has no price
   const sketch = "users 50/s -> api x1 (service, 100/s each) -> vendor (external api, rate limit: 100/s)";
   const { rows } = answerOf(sketchFrom(sketch), spike(3, 3600));
   expect(rows.find(({ label }) => label === "Cost of fixes")?.withFixes?.text).toMatch(/^\$[\d.]+ or more$/);
+  expect(rows.map(({ label }) => label)).not.toContain("Extra cost");
 });
 
 function spikeLabelOf(sketch: string, id: string): string | undefined {

@@ -292,6 +292,7 @@ proposal "Scale out" { api x3 }`);
   const effects = [{ type: "traffic", amount: 3, forMs: 3_600_000 }] as const;
   const answer = unwrap(runToEnd(answerQuestion(openAlone(withoutProposals(sketch), 1), { type: "spike", effects })));
   expect(answer).toMatchObject({ outcome: "good", result: "Almost no requests fail" });
+  expect(answer.rows.filter(({ whatIf }) => whatIf.change === "worse")).toEqual([]);
   const stored = { ...sketch, scenarios: indexById([{ id: "spike", name: "Spike", effects }]) };
   expect(cellsOf(compare(stored), "Spike")[0]?.text).toBe("Survives");
 });

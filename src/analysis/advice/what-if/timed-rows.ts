@@ -1,5 +1,10 @@
 import { replaceLatency } from "#src/analysis/metrics/definitions/journey-metrics.ts";
-import { formatShare, formatWorstShare, isNotableFailure } from "#src/analysis/metrics/text/outcome-text.ts";
+import {
+  formatShare,
+  formatWorstShare,
+  hasNegligibleErrors,
+  isNotableFailure,
+} from "#src/analysis/metrics/text/outcome-text.ts";
 import { selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import type { TimedResult } from "#src/analysis/transient/timed-impact.ts";
 import { offeredRateOf } from "#src/analysis/what-if/outcome-change.ts";
@@ -132,7 +137,8 @@ export function timedRows(
     const format = (share: number): string => formatShare(share * result.impact.requests < 1 ? 0 : share);
     return row(label, format(now), ({ after, failedRequests }) => {
       const share = sharesOf(after)[key];
-      return [format(share), key === "failed" ? failedRequests > 1 : share > now + minErrorRate];
+      const hasErrors = failedRequests > 1 && !hasNegligibleErrors(result.impact);
+      return [format(share), key === "failed" ? hasErrors : share > now + minErrorRate];
     });
   };
   const [usualCount] = countCell(totalFailed(result.impact, "before"));
@@ -145,6 +151,9 @@ export function timedRows(
         shareRow("Failed requests", "failed"),
         ...(result.impact.slowRequests > 0 ? [shareRow("Slow requests", "slow")] : []),
       ];
+  const costRow = row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]);
+  // Above the cost of fixes, a row of zeros would say that they're free.
+  const hidesCost = Boolean(fixed?.price) && result.impact.extraCost === 0 && fixed?.impact.extraCost === 0;
   return [
     ...(latency === undefined ? [] : [latency]),
     ...outcomeRows,
@@ -159,7 +168,7 @@ export function timedRows(
       if (alreadyFails(impact) && normal.loads().some(isOverloaded)) return ["Still overloaded", true];
       return recoveryMs < 1000 ? ["Immediate", false] : [duration(recoveryMs), true];
     }),
-    row("Extra cost", NO_VALUE, ({ extraCost }) => [formatCostDelta(extraCost), false]),
+    ...(hidesCost ? [] : [costRow]),
     ...(fixed?.price ? [row("Cost of fixes", NO_VALUE, (_, { price = NO_VALUE }) => [price, false])] : []),
   ];
 }
