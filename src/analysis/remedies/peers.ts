@@ -70,7 +70,8 @@ export function busiestPeerFactor(context: RemedyContext, node: ResolvedNode): n
 
 export function titleSubjectOf(design: Design, ids: readonly string[]): TitleSubject {
   const name = nameMembers(design, catalog, ids);
-  return { name, each: ids.length > 1 ? `each of ${name}` : name };
+  const isPlural = ids.length > 1;
+  return { name, each: isPlural ? `each of ${name}` : name, isPlural };
 }
 
 /** Returns the fields of a remedy that say which components it changes. */

@@ -47,6 +47,7 @@ export interface TitleSubject {
   readonly name: string;
   /** "each of the three shards" */
   readonly each: string;
+  readonly isPlural: boolean;
 }
 
 export type TitleFor = (subject: TitleSubject) => string;
