@@ -340,7 +340,7 @@ test("a bluff scores below a careful attempt in every area that it skipped or fa
   await attemptCarefully(page);
   const careful = await readScores(page);
   for (const [area, score] of Object.entries(careful)) expect(bluffed[area], area).toBeLessThan(score);
-  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*How much traffic/, longTimeout);
+  await expect(region(page, "Since your last attempt")).toContainText(/Improved.*Ask about load/, longTimeout);
   await page.goto("./#/practice");
   await pressButton(region(page, "Suggested question"), "Start interview");
   await expect(currentPhase(page)).toHaveText("Scope");
