@@ -54,6 +54,8 @@ const stressed = range(bySize({ small: 4, full: 40 })).map((index) => ({
 const cases = [
   ...stressed,
   ...generatedDesigns(bySize({ small: 2, full: 200 })),
+  // An overloaded consumer gets little traffic here, but its backlog grows because a quota fails its messages.
+  ...bySize({ small: generatedDesigns(66).slice(-1), full: [] }),
   ...sampleOf([...reviewedDesigns, ...realisticDesigns], 11),
 ];
 

@@ -78,11 +78,12 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
       ...(reachesLimit(node) && failingMessages.has(node) && { failsMessages: true }),
     };
   });
+  const failingConsumers = new Set(failedDeliveries.map(([consumer]) => consumer));
   const keepsUp = (node: number): boolean => {
     const utilization = arrivalUtilizationOf(solved, node);
     // Callers that block on a node also limit its arrivals, so it can be their cause below 100%.
     const isFull = waitedFor.has(node) ? exceedsTarget(utilization) : saturates(utilization);
-    return !isFull && !isBehind(node);
+    return !isFull && !isBehind(node) && !failingConsumers.has(node);
   };
   return markNextLimits(states, demands, keepsUp);
 }
