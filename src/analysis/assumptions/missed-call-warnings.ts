@@ -14,9 +14,11 @@ import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, isClientTraffic, journeyPhrase, nodeName } from "#src/core/design/names.ts";
+import { edgesFrom } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { maxBy } from "#src/core/util/collections.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { receivedBy } from "./rate-warnings.ts";
 import type { TrafficWarning } from "./traffic-warnings.ts";
 
@@ -62,6 +64,17 @@ function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
   };
 }
 
+/** Whether a route sends several requests toward a router, which can then give one to each of its targets. */
+function visitsRepeatedly(design: Design, { route = [] }: Journey, routerId: string): boolean {
+  const leadsToRouter = ({ edge }: RouteCall): boolean => {
+    const first = design.edges.get(edge)?.target ?? "";
+    return reachableFrom([first], (id) => edgesFrom(design, id).map(({ target }) => target)).has(routerId);
+  };
+  const countOf = (calls: readonly RouteCall[]): number =>
+    sumBy(calls.filter(leadsToRouter), (call) => call.calls ?? 1);
+  return route.some(({ calls }) => countOf(calls) > 1);
+}
+
 /** Returns the IDs of the journeys that the user set to make a call on every request, in a route or on the connection. */
 function wholeJourneyIds(design: Design, edge: DesignEdge): readonly string[] {
   const { calls, weight } = userSettings(edge);
@@ -71,7 +84,7 @@ function wholeJourneyIds(design: Design, edge: DesignEdge): readonly string[] {
     // With a weight, the connection's calls only say which journeys it takes a share of.
     if (listed === null) return weight === undefined && isPlainRecord(calls) && Number(calls[journey.id]) >= 1;
     // A client's unnamed traffic is meant to be divided.
-    if (isClientTraffic(design, journey)) return false;
+    if (isClientTraffic(design, journey) || visitsRepeatedly(design, journey, edge.source)) return false;
     return listed.some((call) => call.edge === edge.id && call.joined === undefined && (call.calls ?? 1) >= 1);
   };
   return [...design.journeys.values()].filter(isWhole).map(({ id }) => id);
