@@ -54,7 +54,7 @@ test(guide, async ({ page }) => {
   });
 
   await test.step("survive a failure", async () => {
-    await expectQuotation(chat, "Now Redis");
+    await expectQuotation(chat, "Redis goes");
     await button(page, "Some or all requests keep failing").click();
     await expect(chat.getByRole("status")).toContainText("Fix it on the canvas.");
     await expect(componentNode(page, "Redis")).toContainText("Down");
