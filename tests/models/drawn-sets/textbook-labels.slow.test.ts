@@ -74,8 +74,8 @@ test("the journey table names copies as the answer does", () => {
   expect(formatLead(design, report)).toContain("Server 1 to 3 are overloaded");
 });
 
-test("only one fix adds the same cache instances", () => {
-  const fixes = leadFixes(solve("users reads 75k/s writes 15k/s -> api -> cache, dynamodb"));
+test("only one fix adds the same cache instances at the same price", () => {
+  const fixes = leadFixes(solve("users reads 75k/s writes 15k/s -> api -> cache (cache.r7g.large), dynamodb"));
   const counts = fixes.flatMap(({ edit }) => edit.nodeSettings?.["cache"]?.["instances"] ?? []);
   expect(counts).toEqual([3]);
 });
