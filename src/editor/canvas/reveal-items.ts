@@ -43,7 +43,9 @@ export function revealIfOffScreen(tools: CanvasTools, ids: Iterable<string>): vo
   const box = boundsOfItems(tools, ids);
   if (box === null) return;
   const center = centerOf(toScreenBox(box, view.destination()));
-  if (!containsPoint({ ...view.measureOverlays().frame, ...zeroPoint }, center)) view.revealOrFit(box);
+  // Spreading a DOMRect copies nothing.
+  const { width, height } = view.measureOverlays().frame;
+  if (!containsPoint({ ...zeroPoint, width, height }, center)) view.revealOrFit(box);
 }
 
 /** Converts a box from canvas units to pixels. */
