@@ -72,7 +72,8 @@ test("a design can be drawn, saved, imported, simulated, laid out, and exported"
     await user.find([".react-flow__node textarea:focus"]);
     await user.type("**Paid**");
     await driver.press("Escape");
-    await user.click(button(/^Red$/));
+    await user.click(button(/^Color:/));
+    await user.click(["[role=menuitemcheckbox]", /^Red$/]);
     const readPaint = () =>
       [...document.querySelectorAll(".react-flow__node.selected :is(path, text, tspan)")].flatMap((element) => {
         const { fill, fontWeight } = getComputedStyle(element);
