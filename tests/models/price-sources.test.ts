@@ -99,7 +99,7 @@ describe("the bill", () => {
 
   it.each([
     ["sqs", "AWS price, 2024-07"],
-    ["gpt-4o", "vendor price, 2026-10"],
+    ["gpt-4o", "vendor price, 2027-01"],
     ["redis (cache.m6g.large)", "AWS price, 2026-10"],
     ["redis (cache.m6i.large)", "AWS price, estimated"],
     ["aurora (db.r7i.large) with 1 TB disk", "AWS price, partly estimated"],
