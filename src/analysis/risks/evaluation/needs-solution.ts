@@ -3,8 +3,9 @@ import { canSpreadErrors } from "#src/analysis/what-if/journey-impact.ts";
 import { holdsWhileWaiting, requestRateOf, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { idsOf } from "#src/core/util/collections.ts";
+import { groupBy, idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import type { StructureContext } from "./structural-rule.ts";
 
 /** A smaller relative change is below the two digits that a share is shown with. */
@@ -33,9 +34,11 @@ export function needsSolution({ design, analysis }: StructureContext, { node: id
   return calls.some(canSpreadErrors) || isRetriedUpstream(node) || callers.some((caller) => reactsTo(node, caller));
 }
 
+const rowsByJourney = memoize((design: DesignFacts) => groupBy(design.journeys, ({ total }) => total.id));
+
 /** A risk quotes a journey's total, so a row's usual failures count even if only its other rows need the node. */
 function totalErrorRate(design: DesignFacts, errorRates: SinglePoint["errorRates"], { total }: JourneyFacts): number {
-  const rows = design.journeys.filter((row) => row.total.id === total.id && errorRates.has(row.id));
+  const rows = (rowsByJourney(design).get(total.id) ?? []).filter(({ id }) => errorRates.has(id));
   const failedPerSecond = requestRateOf({ journeys: rows }, errorRates);
   return rows.length === 0 ? Number.POSITIVE_INFINITY : failedPerSecond / total.offeredPerSecond;
 }

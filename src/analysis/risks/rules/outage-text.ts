@@ -14,6 +14,7 @@ import type { SetText } from "#src/core/results/risk.ts";
 import { findById, groupBy, idsOf, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { required } from "#src/core/util/required.ts";
 import type { StructuralFinding, StructureContext } from "../evaluation/structural-rule.ts";
 import { isMarginalRate } from "../evaluation/user-impact.ts";
@@ -41,21 +42,39 @@ interface NamedOutage {
   readonly failing: readonly JourneyFacts[];
 }
 
-/** Lists a service once if all of its rows fare the same. */
-function groupByService({ design, stored }: StructureContext, outage: OutageImpact): NamedOutage {
-  function merge(rows: readonly JourneyFacts[]): readonly JourneyFacts[] {
-    const storedDesign = stored.compiled.resolved.design;
-    return nameRows(storedDesign, idsOf(rows)).map(({ ids }) => {
-      const own = rows.filter(({ id }) => ids.includes(id));
-      const offeredPerSecond = sumBy(own, (row) => row.offeredPerSecond);
-      const outcome = sumOutcomes(own.map((row) => row.outcome));
-      return { ...required(own[0], "row"), ...rowsPhrase(storedDesign, { ids }), offeredPerSecond, outcome };
-    });
-  }
+/** One journey or row, or all rows of one service. */
+interface MergedRows {
+  readonly rows: readonly JourneyFacts[];
+  readonly total: JourneyFacts;
+}
 
-  const alike = groupBy(journeysDuring(design, outage), ({ outcome }) => formatShare(sharesOf(outcome).failed));
-  const failing = [...alike.values()].flatMap(merge);
-  const unaffected = merge(design.journeys.filter(({ id }) => findById(outage.journeys, id) === undefined));
+/** Lists a service once if all of its rows are among these. */
+function mergeRows({ stored }: StructureContext, all: readonly JourneyFacts[]): readonly MergedRows[] {
+  const storedDesign = stored.compiled.resolved.design;
+  return nameRows(storedDesign, idsOf(all)).map(({ ids }) => {
+    const rows = all.filter(({ id }) => ids.includes(id));
+    const offeredPerSecond = sumBy(rows, (row) => row.offeredPerSecond);
+    const outcome = sumOutcomes(rows.map((row) => row.outcome));
+    const phrase = rowsPhrase(storedDesign, { ids });
+    return { rows, total: { ...required(rows[0], "row"), ...phrase, offeredPerSecond, outcome } };
+  });
+}
+
+/** An outage in a large design affects few journeys, so all outages share the others' totals. */
+const mergeAllRows = memoize((context: StructureContext) => mergeRows(context, context.design.journeys));
+
+/** Lists a service once if all of its rows fare the same. */
+function groupByService(context: StructureContext, outage: OutageImpact): NamedOutage {
+  const totalsOf = (rows: readonly JourneyFacts[]): readonly JourneyFacts[] =>
+    mergeRows(context, rows).map(({ total }) => total);
+  const during = journeysDuring(context.design, outage);
+  const alike = groupBy(during, ({ outcome }) => formatShare(sharesOf(outcome).failed));
+  const failing = [...alike.values()].flatMap(totalsOf);
+  const affectedIds = new Set(idsOf(during));
+  const isUnaffected = ({ id }: JourneyFacts): boolean => !affectedIds.has(id);
+  const unaffected = mergeAllRows(context).flatMap(({ rows, total }) =>
+    rows.every(isUnaffected) ? total : totalsOf(rows.filter(isUnaffected)),
+  );
   return { journeys: [...failing, ...unaffected], failing };
 }
 

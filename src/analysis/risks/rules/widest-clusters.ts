@@ -5,7 +5,7 @@ import { journeysOfWholeCache, wholeCacheAt } from "#src/core/component-api/rule
 import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { addTo, descending, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, groupBy, isSubset, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -94,7 +94,7 @@ function clusterAt({ design, resolved, catalog }: StructureContext, node: NodeFa
   const calls = members.flatMap(type === "store" ? clientCallsOf : ({ callers }) => callers).filter(isNeeded);
   const origins = type === "cache" ? originsOf(members).flatMap((origin) => readersOf(design, origin)) : [];
   if (calls.length === 0 || (origins.length > 0 && !isManaged(node) && isHarmlessToLose(node, origins))) return null;
-  const cachesInFront = design.nodes.filter((other) => isCacheOf(other, members));
+  const cachesInFront = cachesOf(design, members);
   const journeys =
     type === "coordinator"
       ? dependentTraffic(design, new Set(calls.filter(isRequiredCall).map(({ from }) => from))).journeys
@@ -114,9 +114,16 @@ function originsOf(caches: readonly NodeFacts[]): readonly NodeFacts[] {
   return unique(calls.map(({ to }) => to.primary));
 }
 
+const nodesByPrimary = memoize((design: DesignFacts) => groupBy(design.nodes, ({ primary }) => primary));
+
+/** Returns a store and its replicas. */
+function copiesOf(design: DesignFacts, store: NodeFacts): readonly NodeFacts[] {
+  return nodesByPrimary(design).get(store) ?? [];
+}
+
 /** Returns whichever of a store and its replicas serve its reads. */
 function readersOf(design: DesignFacts, store: NodeFacts): readonly NodeFacts[] {
-  const readers = design.nodes.filter((node) => node.primary === store && node.readsPerSecond > 0);
+  const readers = copiesOf(design, store).filter(({ readsPerSecond }) => readsPerSecond > 0);
   return readers.length > 0 ? readers : [store];
 }
 
@@ -132,9 +139,15 @@ function isHarmlessToLose(cache: NodeFacts, origins: readonly NodeFacts[]): bool
   return hits < harmlessMissesPerSecond && !getsBusy;
 }
 
-function isCacheOf(node: NodeFacts, members: readonly NodeFacts[]): boolean {
-  const origins = hitsPerSecondOf(node) > 0 ? originsOf([node]) : [];
-  return origins.length > 0 && origins.every((origin) => members.includes(origin));
+const originsByCache = memoize((design: DesignFacts) => {
+  const caches = design.nodes.filter((node) => hitsPerSecondOf(node) > 0);
+  return caches.map((cache) => ({ cache, origins: originsOf([cache]) }));
+});
+
+function cachesOf(design: DesignFacts, members: readonly NodeFacts[]): readonly NodeFacts[] {
+  return originsByCache(design)
+    .filter(({ origins }) => origins.length > 0 && isSubset(origins, members))
+    .map(({ cache }) => cache);
 }
 
 /** Includes the reads of replicas, and the hits of the caches, whose entries expire during a long outage. */
@@ -144,7 +157,7 @@ function trafficTo(
   caches: readonly NodeFacts[],
 ): ReadonlyMap<string, number> {
   const shares = new Map<string, number>();
-  const copies = design.nodes.filter(({ primary }) => members.includes(primary));
+  const copies = members.flatMap((member) => copiesOf(design, member));
   for (const { journey, share } of copies.flatMap(({ visits }) => visits)) addTo(shares, journey.id, share);
   for (const [id, share] of caches.flatMap((cache) => [...journeysOfWholeCache(cache)])) addTo(shares, id, share);
   return mapValues(shares, (share) => Math.min(1, share));
