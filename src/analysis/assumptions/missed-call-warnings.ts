@@ -14,11 +14,11 @@ import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, isClientTraffic, journeyPhrase, nodeName } from "#src/core/design/names.ts";
-import { edgesFrom } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { maxBy, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, mapValues, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { memoize } from "#src/core/util/memoize.ts";
 import { receivedBy } from "./rate-warnings.ts";
 import type { TrafficWarning } from "./traffic-warnings.ts";
 
@@ -64,12 +64,15 @@ function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
   };
 }
 
+const callerIdsOf = memoize((design: Design): ReadonlyMap<string, readonly string[]> => {
+  const edgesByTarget = groupBy(design.edges.values(), ({ target }) => target);
+  return mapValues(edgesByTarget, (edges) => edges.map(({ source }) => source));
+});
+
 /** Whether a route sends several requests toward a router, which can then give one to each of its targets. */
 function visitsRepeatedly(design: Design, { route = [] }: Journey, routerId: string): boolean {
-  const leadsToRouter = ({ edge }: RouteCall): boolean => {
-    const first = design.edges.get(edge)?.target ?? "";
-    return reachableFrom([first], (id) => edgesFrom(design, id).map(({ target }) => target)).has(routerId);
-  };
+  const upstream = reachableFrom([routerId], (id) => callerIdsOf(design).get(id));
+  const leadsToRouter = ({ edge }: RouteCall): boolean => upstream.has(design.edges.get(edge)?.target ?? "");
   const countOf = (calls: readonly RouteCall[]): number =>
     sumBy(calls.filter(leadsToRouter), (call) => call.calls ?? 1);
   return route.some(({ calls }) => countOf(calls) > 1);
@@ -84,8 +87,11 @@ function wholeJourneyIds(design: Design, edge: DesignEdge): readonly string[] {
     // With a weight, the connection's calls only say which journeys it takes a share of.
     if (listed === null) return weight === undefined && isPlainRecord(calls) && Number(calls[journey.id]) >= 1;
     // A client's unnamed traffic is meant to be divided.
-    if (isClientTraffic(design, journey) || visitsRepeatedly(design, journey, edge.source)) return false;
-    return listed.some((call) => call.edge === edge.id && call.joined === undefined && (call.calls ?? 1) >= 1);
+    if (isClientTraffic(design, journey)) return false;
+    const isListed = listed.some(
+      (call) => call.edge === edge.id && call.joined === undefined && (call.calls ?? 1) >= 1,
+    );
+    return isListed && !visitsRepeatedly(design, journey, edge.source);
   };
   return [...design.journeys.values()].filter(isWhole).map(({ id }) => id);
 }
