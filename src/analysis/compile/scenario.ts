@@ -264,11 +264,12 @@ export function missingTargetError({ target = "", journey }: ScenarioEffect, pat
 
 /** Whether an effect's target is this node or one of its containers. */
 export function isTargetedBy(design: Design, node: DesignNode, target: string | undefined): boolean {
-  return (
-    node.id === target ||
-    ownerId(node.id) === target ||
-    containersOf(design.nodes, node).some((container) => container.id === target)
-  );
+  return target !== undefined && targetIdsOf(design, node).includes(target);
+}
+
+/** Returns the IDs by which an effect can reach a node: its own, its owner's, and its containers'. */
+export function targetIdsOf(design: Design, node: DesignNode): readonly string[] {
+  return [node.id, ownerId(node.id), ...idsOf(containersOf(design.nodes, node))];
 }
 
 function isCompletelyDown(effect: ScenarioEffect, instances: number): boolean {

@@ -32,7 +32,7 @@ import { isWorse } from "./outcome-change.ts";
 import { computeRecoveryDelay, longestOf } from "./recovery-delay.ts";
 import { type SettledCascade, settleCascade, withFailures } from "./settle-cascade.ts";
 import { evaluateEffects, type Variant } from "./variant.ts";
-import { waitsFor } from "./waits-for.ts";
+import { awaitedIds } from "./waits-for.ts";
 
 /**
  * Ignore a recovery delay shorter than this, or than `minDelayFraction` of the outage, unless it causes the design to
@@ -188,8 +188,11 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
 
 /** Returns how long requests go to newly failed instances. A failed consumer only delays messages. */
 function requestDetectionTimes({ analysis }: Baseline, initial: Variant, lasting: Variant | undefined): Detections {
-  const awaitedIn = (state: Variant["analysis"], checks: Detections): Detections =>
-    checks.filter(([id]) => waitsFor(state, state.compiled.model.journeyIds, id));
+  const awaitedIn = (state: Variant["analysis"], checks: Detections): Detections => {
+    if (checks.length === 0) return checks;
+    const awaited = awaitedIds(state, state.compiled.model.journeyIds);
+    return checks.filter(([id]) => awaited.has(id));
+  };
   const instances = lasting === undefined ? [] : awaitedIn(lasting.analysis, undetectedInstances(analysis, lasting));
   // No journey reaches a failed copy after its router detects it.
   return [...instances, ...awaitedIn(analysis, undetectedCopies(analysis, initial))];

@@ -1,13 +1,18 @@
 import type { PreparedAnalysis } from "#src/analysis/compile/analyze.ts";
 import { flushesOf } from "#src/analysis/compile/results/backlog-report.ts";
-import { isTargetedBy } from "#src/analysis/compile/scenario.ts";
+import { targetIdsOf } from "#src/analysis/compile/scenario.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /** Whether the response of any of the journeys can wait for a component, or for one that runs on it. */
 export function waitsFor(analysis: PreparedAnalysis, journeys: readonly string[], id: string): boolean {
+  return awaitedIds(analysis, journeys).has(id);
+}
+
+/** Returns every ID for which `waitsFor` holds. */
+export function awaitedIds(analysis: PreparedAnalysis, journeys: readonly string[]): ReadonlySet<string> {
   const { model } = analysis.compiled;
   const starts = journeys.flatMap((journey) => model.journeys[model.journeyIds.indexOf(journey)]?.routine ?? []);
-  return reaches(analysis, starts, id);
+  return reachedIds(analysis, starts);
 }
 
 /** The same for the requests and messages that a node handles. A node waits for itself. */
@@ -18,13 +23,12 @@ export function nodeWaitsFor(analysis: PreparedAnalysis, caller: string, id: str
   const flushes = calls.flatMap(({ routine }, call) =>
     starts.includes(routine) ? flushesOf(analysis.compiled, call) : [],
   );
-  return reaches(analysis, [...starts, ...flushes.flatMap(({ call }) => calls[call]?.routine ?? [])], id);
+  return reachedIds(analysis, [...starts, ...flushes.flatMap(({ call }) => calls[call]?.routine ?? [])]).has(id);
 }
 
-function reaches({ compiled, prepared }: PreparedAnalysis, starts: readonly number[], id: string): boolean {
+function reachedIds({ compiled, prepared }: PreparedAnalysis, starts: readonly number[]): ReadonlySet<string> {
   const { model, resolved } = compiled;
-  return [...reachableFrom(starts, (routine) => prepared.graph.syncCallees[routine] ?? [])].some((routine) => {
-    const node = resolved.nodes[model.routines[routine]?.node ?? -1]?.node;
-    return node !== undefined && isTargetedBy(resolved.design, node, id);
-  });
+  const routines = reachableFrom(starts, (routine) => prepared.graph.syncCallees[routine] ?? []);
+  const nodes = [...routines].flatMap((routine) => resolved.nodes[model.routines[routine]?.node ?? -1]?.node ?? []);
+  return new Set(nodes.flatMap((node) => targetIdsOf(resolved.design, node)));
 }
