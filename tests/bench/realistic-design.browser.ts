@@ -20,7 +20,9 @@ test("opening and editing a realistic design", async ({ browser }) => {
     for (const rate of rates) {
       await field.focus();
       await page.keyboard.press("ControlOrMeta+a");
-      typingMs.push(await timeToTiles(() => page.keyboard.insertText(rate)));
+      // A cell of the traffic table applies its value on Enter.
+      const type = () => page.keyboard.insertText(rate).then(() => page.keyboard.press("Enter"));
+      typingMs.push(await timeToTiles(type));
     }
     const slider = await timeSlider("ArrowLeft");
     await page.close();
@@ -71,8 +73,8 @@ async function openHome(browser: Browser, url: string) {
     await act();
     const marks = (name: string) =>
       page.evaluate((name) => performance.getEntriesByName(name).map(({ startTime }) => startTime), name);
-    do await readWhenIdle(page, clock);
-    while ((await marks("tiles")).length === 0);
+    const marksWhenIdle = () => readWhenIdle(page, clock).then(() => marks("tiles"));
+    await expect.poll(marksWhenIdle, { timeout: 120_000 }).not.toEqual([]);
     return pick(...(await marks("tiles"))) - Math.min(...(await marks("action")));
   }
 
