@@ -128,6 +128,15 @@ test.each([
   expect(risks.find((risk) => risk.title === title)?.severity).toBe(severity);
 });
 
+test.each([
+  [200, true],
+  [50, undefined],
+])("a quota of %d/s behind a limit of 100/s is the next limit: %s", (quota, isNextLimit) => {
+  const { report } = solveText(`users 800/s -> ${service("front", 100)} -> stripe (rate limit ${quota}/s)`);
+  expect(findById(report.nodes, "stripe")).toMatchObject({ state: "overloaded" });
+  expect(findById(report.nodes, "stripe")?.isNextLimit).toBe(isNextLimit);
+});
+
 test("a fix names the count that it changes on a card", () => {
   const fixes = leadFixes(solveText("devices writes 15k/s -> ingest x40 -> vitals (key-value store) x4 3000 rps each"));
   const fix = fixes.find(({ edit }) => edit.nodeSettings?.["vitals"]?.["instances"] !== undefined);

@@ -4,6 +4,7 @@ import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { exceedsTarget, rounding, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { componentState } from "#src/core/results/component-state.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
@@ -106,10 +107,13 @@ function markNextLimits(
 /** Returns the utilization of a node's busiest resource, counting only the traffic that arrives. */
 function arrivalUtilizationOf({ compiled: { model }, solution }: SolvedDesign, node: number): number {
   const stations = solution.stations.filter((_, index) => model.stations[index]?.node === node);
-  const limiters = solution.limiters.filter((_, index) => model.limiters[index]?.node === node);
+  // A limiter's `offeredUtilization` also counts the requests that an overload upstream holds back.
+  const limiterUtilizations = model.limiters.flatMap((limiter, index) =>
+    limiter.node === node ? (solution.limiters[index]?.offeredPerSecond ?? 0) / limitPerSecond(limiter) : [],
+  );
   return Math.max(
     maxOf(stations, ({ arrivalsPerSecond, capacityPerSecond }) => ratioOrZero(arrivalsPerSecond, capacityPerSecond), 0),
-    maxOf(limiters, ({ offeredUtilization }) => offeredUtilization, 0),
+    ...limiterUtilizations,
   );
 }
 
