@@ -11,7 +11,7 @@ import {
 import { displayedLatencySlo, headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import type { MetricTile } from "#src/analysis/metrics/metric-tile.ts";
 import { formatJourneyAvailability, formatSloValues, isUnscaled } from "#src/analysis/metrics/text/format-verdict.ts";
-import { overloadedComponents } from "#src/analysis/metrics/text/lead-sentence.ts";
+import { overloadedNow } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { lacksLatency, mostFailingRow, selectedOrWorstRow } from "#src/analysis/metrics/worst-journey.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
@@ -43,7 +43,7 @@ export function comparisonRows(columns: Columns): readonly ComparisonRow[] {
   const reports = columns.flatMap(({ report }) => report ?? []);
   const hasOtherTraffic = columns.some(({ design }) => changesTraffic(baseline.design, design));
   const hasFailures = reports.some((report) => mostFailingRow(report) !== null);
-  const hasOverloads = reports.some((report) => overloadedComponents(report).length > 0);
+  const hasOverloads = reports.some((report) => overloadedNow(report).length > 0);
   const hasSlos = reports.some(({ verdict }) => verdict.slos.length > 0);
   const rows = [
     hasOtherTraffic && comparisonRow(columns, "Traffic", (_, report) => ({ text: formatOfferedRate(report) })),
@@ -110,7 +110,7 @@ function bottleneckIdOf(report: AnalysisReport): string {
 }
 
 function overloadCell(design: Design, report: AnalysisReport): Reading {
-  const names = nodeNames(design, overloadedComponents(report));
+  const names = nodeNames(design, overloadedNow(report));
   const { length } = names;
   const note = length === 0 ? undefined : formatNameList(names, 2);
   return { text: formatCount(length), note, status: statusOf(length > 0), badness: length };

@@ -10,6 +10,7 @@ import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-p
 import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
+import { riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { indexById, runToEnd, sumBy } from "#src/core/util/collections.ts";
@@ -231,6 +232,15 @@ test("names the peak, the overloaded components, and what every cost excludes", 
   const comparison = compare(sketchFrom(`${bookings}\nproposal "Grow" { admin api x3 }`), 2);
   expect(comparison.notes.join(" ")).toMatch(/The peak load is 2,050\sreq.*The costs exclude .*Stripe/);
   expect(cellsOf(comparison, "Overloaded components")[0]?.note).toContain("Bookings DB");
+});
+
+test("counts the overloaded components as the risk list's note does", () => {
+  const design = sketchFrom(`users 800/s -> front (service) x1 100 rps each -> back (service) x1 200 rps each
+devices writes 30k/s -> ingest -> db (postgres) with 1 read replica
+proposal "Grow" { front x20 }`);
+  const [current] = cellsOf(compare(design), "Overloaded components");
+  expect(current?.text).toBe("2");
+  expect(riskListNote(design, openAlone(design, 1).report)).toContain("already overloads Front and Database.");
 });
 
 test("the headline names an added provider that has no price, even if it gets no traffic", () => {

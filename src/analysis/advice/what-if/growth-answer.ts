@@ -5,9 +5,10 @@ import { formatPlannedCost } from "#src/analysis/metrics/cost-text.ts";
 import { describeStep, describeStop, formatPlanResult } from "#src/analysis/planning/scaling/describe-step.ts";
 import type { PlanMetrics, ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { isOverloaded, isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isOverloaded, isThrottled, type NodeLoad, overloadedNowIds } from "#src/core/results/loads-report.ts";
 import type { AnswerMark, AnswerRow, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -44,7 +45,7 @@ export function growthAnswer(plan: ScalingPlan): WhatIfAnswer {
 const rounded = (value: number): number => roundToDigits(value, estimateDigits);
 
 function rowsOf({ today, unchanged, planned }: NonNullable<ScalingPlan["metrics"]>): readonly AnswerRow[] {
-  const overloadsOf = ({ nodes }: PlanMetrics): number => nodes.filter(isOverloaded).length;
+  const overloadsOf = ({ nodes }: PlanMetrics): number => unique(overloadedNowIds(nodes).map(ownerId)).length;
   const row = (label: string, format: (metrics: PlanMetrics) => string, showsOverload = false): AnswerRow => ({
     label,
     now: { text: format(today) },

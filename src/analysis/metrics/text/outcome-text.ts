@@ -1,7 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isBacklogged, isDown, type JourneyOutcome, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { rounding, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
@@ -10,7 +12,7 @@ import { namesBySet } from "../equal-components.ts";
 /** A view shows this once, right after its lead. It's empty if nothing is overloaded. */
 export function asIfFixedNote(design: Design, overloaded: readonly string[] = [], subject = "These results"): string {
   if (overloaded.length === 0) return "";
-  const names = formatShortList(namesBySet(design, overloaded));
+  const names = formatShortList(namesBySet(design, unique(overloaded.map(ownerId))));
   const relief = `enough capacity per instance for ${formatShare(utilizationTarget)} utilization`;
   return `The current load already overloads ${names}. ${subject} assume ${relief}.`;
 }
