@@ -4,7 +4,7 @@ import type { LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { formatLikely, formatLikelyRange, sloOutlook } from "./likely-text.ts";
+import { formatLikely, formatLikelyRange, formatResultRange, sloOutlook } from "./likely-text.ts";
 
 const noRanges = { maxPerSecond: null, maxThroughputPerSecond: null, monthlyCost: null, inputs: [] };
 
@@ -105,3 +105,14 @@ it.each<[number, LikelyRange, number, string | null]>([
     expect(sloOutlook(slo, { ...noRanges, ...common, journeys })).toBe(text);
   },
 );
+
+it.each<[LikelyRange, string, string | null]>([
+  [[0.9992, 0.9995], "99.94 to 99.95%", null],
+  [[0.99, 0.9995], "99 to 99.95%", "at risk"],
+])("shows a range that agrees with a 99.9% SLO's outlook if %j of requests succeed", (answeredRatio, text, outlook) => {
+  const slo: SloResult = { type: "availability", journey: "a", target: 0.999, actual: 0.999_45, met: true };
+  const availability: LikelyRange = [0.9994, 0.9995];
+  const common = { p99Ms: null, availability, answeredRatio, overloadChance: 0 };
+  const likely = { ...noRanges, ...common, journeys: [{ ...common, id: "a", targets: [] }] };
+  expect([formatResultRange(slo, likely), sloOutlook(slo, likely)]).toEqual([text, outlook]);
+});

@@ -125,13 +125,23 @@ function spreadOf(slo: SloResult, likely: LikelyRanges): Spread {
   return { metric: "p99Ms", range, overloadChance };
 }
 
+/**
+ * Like the displayed availability, its range counts only outages. If timeouts and rejections can break an SLO that
+ * outages can't, the low end counts them too, because they decide the SLO's outlook.
+ */
+function availabilityRangeOf(likely: LikelyRanges, journey: string, slo: SloResult | undefined): LikelyRange | null {
+  const { availability = null, answeredRatio = null } = itemById(likely.journeys, journey) ?? {};
+  if (availability === null || answeredRatio === null || slo?.met !== true) return availability;
+  const errorsDecide = answeredRatio[0] <= slo.target && slo.target < availability[0];
+  return errorsDecide ? [answeredRatio[0], availability[1]] : availability;
+}
+
 /** Formats the range of an SLO's or budget's result. An SLO's range covers the samples without an overload. */
 export function formatResultRange(slo: SloResult, likely: LikelyRanges): string | null {
   const text = formatSloValues(slo).actual;
   if (slo.type === "availability") {
-    // Like the displayed result, and unlike the outlook, the range counts only outages.
-    const range = slo.outcome === undefined ? itemById(likely.journeys, slo.journey)?.availability : null;
-    return formatLikelyRange("availability", range ?? null, { value: slo.outagesOnly ?? slo.actual, text });
+    const range = slo.outcome === undefined ? availabilityRangeOf(likely, slo.journey, slo) : null;
+    return formatLikelyRange("availability", range, { value: slo.outagesOnly ?? slo.actual, text });
   }
   const { metric, range } = spreadOf(slo, likely);
   const central = { value: slo.actual, text };
@@ -187,9 +197,10 @@ export function withLikelyRanges(
   );
   const { p99Ms = null, overloadChance = 0 } = itemById(likely.journeys, slowest) ?? {};
   const p99 = itemById(report.journeys, slowest)?.latencyMs.p99 ?? null;
-  const availabilityRange = itemById(likely.journeys, leastAvailable)?.availability ?? null;
   const availability = itemById(report.journeys, leastAvailable)?.availability ?? null;
   const { slos } = report.verdict;
+  const availabilitySlo = slos.find((slo) => slo.type === "availability" && slo.journey === leastAvailable);
+  const availabilityRange = availabilityRangeOf(likely, leastAvailable, availabilitySlo);
 
   const withOutlook = (tile: MetricTile, slo: SloResult | undefined): MetricTile => {
     const outlook = slo && sloOutlook(slo, likely);
@@ -219,7 +230,7 @@ export function withLikelyRanges(
     ),
     availability: withOutlook(
       withRange(tiles.availability, "availability", availabilityRange, availability),
-      slos.find((slo) => slo.type === "availability" && slo.journey === leastAvailable),
+      availabilitySlo,
     ),
     cost: withOutlook(
       withRange(tiles.cost, "monthlyCost", likely.monthlyCost, report.cost.monthlyTotal),
