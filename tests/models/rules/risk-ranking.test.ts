@@ -245,7 +245,7 @@ it("says that a working set has outgrown the memory, and not that the database i
 
 it.each([
   [["j"], "db shard outage fails 25% of requests"],
-  [["j", "k"], "db shard outage fails 25% of “j”"],
+  [["j", "k"], "db shard outage fails 25% of all requests from client"],
 ])("doesn't say that a partial outage fails all requests if the journeys %j have no rates", (ids, title) => {
   const { risks } = reportOf({
     nodes: [client, ["api", "service", { instances: 1 }], ["db", "relational-database", { shards: 4 }]],

@@ -141,7 +141,13 @@ export function formatFailureTitle(context: StructureContext, name: string, outa
     return failsOthers ? `${subject} takes down ${listed}, and ${overall}` : `${subject} takes down ${listed}`;
   }
   const namesJourney = journeys.length === 1 || !statesTotal;
-  return namesJourney ? `${subject} fails ${formatFailures(worst)}` : `${subject} ${overall}`;
+  if (!namesJourney) return `${subject} ${overall}`;
+  const shareOf = ({ outcome }: JourneyFacts): string => formatShare(sharesOf(outcome).failed);
+  const tied = journeys.filter((journey) => shareOf(journey) === shareOf(worst));
+  if (tied.length === 1) return `${subject} fails ${formatFailures(worst)}`;
+  const names = namesByClient(context, design, tied);
+  const listed = names.length > 2 ? `the requests in ${tied.length} journeys` : formatNameList(names);
+  return `${subject} fails ${shareOf(worst)} of ${listed}`;
 }
 
 function describeSla(node: NodeFacts): string {
