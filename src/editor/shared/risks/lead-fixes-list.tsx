@@ -103,7 +103,7 @@ function FixCard({ fix, isFirst, isCompared }: FixCardProps) {
     // The button is about to disappear.
     pane?.focus({ preventScroll: true });
   }
-  const keep = (): boolean => keepEdit(session, fix.shortTitle ?? fix.title, applyLeadFix, { fix, load: 1 });
+  const keep = (): boolean => keepEdit(session, fix.briefTitle ?? fix.title, applyLeadFix, { fix, load: 1 });
   const { unpriced = [] } = fix;
   const title = isOpen || isCompared ? fix.title : (fix.briefTitle ?? fix.title);
   return (
