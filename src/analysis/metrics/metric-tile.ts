@@ -72,7 +72,7 @@ export function doubledCostTile(design: Design, { cost }: AnalysisReport): Metri
     ...(names && { exclusion: `Excludes resizing ${names}` }),
     metric: { of: "cost", figure: "doubledMonthlyTotal" },
     status: "info",
-    detail: catchesUp ? "Includes fixing the overload" : "On top of the monthly cost",
+    detail: catchesUp && !names ? "Includes fixing the overload" : "On top of the monthly cost",
     description: `Doubling the load adds ${added}/month for ${scope}.${caveat}`,
   };
 }
