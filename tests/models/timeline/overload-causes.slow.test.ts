@@ -83,7 +83,7 @@ test("a spike says that the analysis fails the requests that a fallback serves a
     3600,
   );
   expect(impact?.failedRequests).toBe(0);
-  expect(notes.join(" ")).toContain("as in the analysis, 50% of requests fail and 50% are slow.");
+  expect(notes.join(" ")).toContain("queue forever instead, 50% of requests fail and 50% are slow.");
 });
 
 test("an outage whose backlog stays below the timeout makes requests slow, and fails none", () => {

@@ -224,7 +224,7 @@ function notesOf(
     deadlineMs >= maxRequestWaitMs &&
       steady !== null &&
       failsMore(steady, sumOutcomes(outcomesOf(network))) &&
-      `A dropped request can use a fallback. If requests queue forever, as in the analysis, ${describeOutcome(steady)}.`,
+      `If requests queue forever instead, ${describeOutcome(steady)}.`,
     burstable.length > 0 &&
       `Assumes that no CPU credits are left for ${names(burstable)}. A simulation never runs out of them.`,
     rateLimited.length > 0 &&
