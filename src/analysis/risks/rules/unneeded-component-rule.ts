@@ -65,7 +65,7 @@ export const unneededComponentRule: KindRule = {
     const [before, after] = formatLatencyChange(actualMs, afterMs, [{ ms }]);
     const change = before === after ? `stay at ${after}` : `go from ${before} to ${after}`;
     return {
-      title: `All SLOs are met without ${node.name}`,
+      title: `${node.name} isn't needed to meet the SLOs`,
       evidence: {
         percentile,
         latencyMs: actualMs,
