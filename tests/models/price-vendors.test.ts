@@ -94,10 +94,10 @@ it.each([
 });
 
 it.each([
-  [200_000, 260],
-  [300_000, 765],
+  [200_000, 615],
+  [300_000, 1822.5],
 ])("bills a prompt of %d tokens at its price tier", (tokens, monthlyTotal) => {
-  const bill = billOf(`users 1000/month -> gemini 2.5 pro (${tokens} input tokens, 1000 output tokens)`);
+  const bill = billOf(`users 1000/month -> claude sonnet 4.5 (${tokens} input tokens, 1000 output tokens)`);
   expect(bill.monthlyTotal).toBeCloseTo(monthlyTotal, 0);
   expect(bill.lines[0]?.citation?.status).toBe("sourced");
 });
