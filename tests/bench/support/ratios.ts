@@ -8,6 +8,8 @@ interface Comparison {
   readonly measure: () => Costs | Promise<Costs>;
   readonly measureReference: () => Costs | Promise<Costs>;
   readonly maxRatio?: number;
+  /** Runs both measurements at once instead of in turn. */
+  readonly isSimultaneous?: boolean;
 }
 
 /** On shared cores, the ratio between two runs of the same code varies by about 20%. */
@@ -16,7 +18,7 @@ const minRounds = Number(process.env["PLIMSOLL_ROUNDS"] ?? 1);
 const maxExtraRounds = 3;
 
 /**
- * Alternates two measurements, prints their ratios, and throws if one exceeds the limit. It uses each value's minimum,
+ * Repeats two measurements, prints their ratios, and throws if one exceeds the limit. It uses each value's minimum,
  * because other processes only add time, and runs extra rounds before it fails.
  */
 export async function compareCosts(comparison: Comparison): Promise<void> {
@@ -27,8 +29,11 @@ export async function compareCosts(comparison: Comparison): Promise<void> {
   const ratioOf = (name: string) => lowest(ours, name) / lowest(theirs, name);
   const failures = () => names().filter((name) => !(ratioOf(name) > 0 && ratioOf(name) <= maxRatio));
   do {
-    ours.push(await measure());
-    theirs.push(await measureReference());
+    const [own, other] = comparison.isSimultaneous
+      ? await Promise.all([measure(), measureReference()])
+      : [await measure(), await measureReference()];
+    ours.push(own);
+    theirs.push(other);
   } while (ours.length < minRounds + (failures().length > 0 ? maxExtraRounds : 0));
 
   const rows = names().map((name) => {
