@@ -8,7 +8,7 @@ import {
   loadSlider,
   openHome,
   openTemplate,
-  runCommand,
+  runCommandWhenAnalyzed,
 } from "./support/editor.ts";
 import { waitForRanges } from "./support/likely-ranges.ts";
 import { expect, test } from "./support/test.ts";
@@ -70,7 +70,7 @@ test("dragging the load slider updates metrics and shows overload", async ({ pag
   });
 
   await test.step("a command sets the slider to max throughput, and that tile shows its explanation", async () => {
-    await runCommand(page, "Set load to max throughput");
+    await runCommandWhenAnalyzed(page, "Set load to max throughput");
     await expect(bottleneck).toHaveAccessibleName(/ 99\.\d+%/u);
     expect(await currentLoad(page)).toBeCloseTo(1.83, 1);
     await metricTile(page, "Max throughput").click();

@@ -4,7 +4,6 @@ import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/a
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { canvasItemCount } from "#src/core/design/queries.ts";
 import { visibleSubset } from "#src/core/design/views/view.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/precision.ts";
 import { metricsHiddenMessage } from "./metrics-visibility.ts";
@@ -253,7 +252,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Set load to max throughput",
       group: "design",
       keywords: ["maximum", "limit", "dial", "slider", "breaks"],
-      disabledReason: (state) => requireAnalysis(state) ?? loadLimitDisabledReason(state.report),
+      disabledReason: (state) => requireAnalysis(state) ?? loadLimitDisabledReason(state),
       run: () => {
         const { report } = getState();
         const limit = report && limitsOf(report).loadLimit;
@@ -310,8 +309,9 @@ const paneCommands: readonly (readonly [id: string, page: PanePage, title?: stri
   ["certainty", "defaults"],
 ];
 
-function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
-  if (report === null || isLimitPending(report)) return "Max throughput is still being computed.";
+function loadLimitDisabledReason({ report, reportRevision, modelRevision }: SessionState): string | null {
+  const isOutdated = reportRevision !== modelRevision;
+  if (report === null || isOutdated || isLimitPending(report)) return "Max throughput is still being computed.";
   if (failsBelowLimit(report)) return "Too many requests already fail at this load.";
   const { loadLimit } = limitsOf(report);
   if (loadLimit === null)
