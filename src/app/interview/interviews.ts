@@ -11,7 +11,7 @@ import { planSteps } from "#src/features/interview/model/round/phases.ts";
 import { withScopeNotes } from "#src/features/interview/model/steps/scope-notes.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { type InterviewStorage, remoteDesignId, type StoredInterview } from "#src/features/interview/state/ports.ts";
-import { earlyEditsOf } from "#src/features/interview/storage/early-edits.ts";
+import { unsentEditsOf } from "#src/features/interview/storage/unsent-edits.ts";
 import { createInterviewStorage } from "#src/features/interview/storage/interview-storage.ts";
 import { roomMemberships } from "#src/features/interview/storage/room-memberships.ts";
 import { withUnsavedNotes } from "#src/features/interview/storage/unsaved-notes.ts";
@@ -67,7 +67,7 @@ export const removeInterview: InterviewStorage["remove"] = async (id) => {
   if (removed.ok) {
     roomMemberships.set(id, null);
     removeNoteDrafts(id);
-    earlyEditsOf(id).write(null);
+    unsentEditsOf(id).write(null);
   }
   callAll(interviewListeners);
   return removed;

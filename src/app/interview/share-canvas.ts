@@ -5,16 +5,12 @@ import type { Session } from "#src/editor/session/session.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { parseUnsettled } from "#src/features/collaboration/model/stored-rooms.ts";
-import type { PendingEdits } from "#src/features/collaboration/state/guest.ts";
 import { openBroadcastTransport } from "#src/features/collaboration/transport/broadcast-channel-transport.ts";
 import { collaborationSlice } from "#src/features/collaboration/ui/collaboration-slice.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
-import { hostAsCandidate, joinAsInterviewer } from "#src/features/interview/state/shared-interview-design.ts";
-import { earlyEditsOf } from "#src/features/interview/storage/early-edits.ts";
-import { tabRoomStorage } from "../collaboration/tab-room-storage.ts";
+import { hostAsCandidate } from "#src/features/interview/state/shared-interview-design.ts";
+import { joinWithStoredEdits } from "./join-with-stored-edits.ts";
 
 /**
  * Syncs pointers and edits in an interview: through its room if it has one, or else between this browser's windows.
@@ -24,30 +20,21 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
   const isCandidate = remote.log.by === candidate;
   function share(): () => void {
     const id = newId();
-    const { room, membership } = remote.store.getState();
+    const { room } = remote.store.getState();
     const { recording } = remote.log.store.getState();
     const transport = room ?? openBroadcastTransport(recording.id, id);
     const name = findById(recording.people, remote.log.by)?.name;
-    const pendingEdits = pendingEditsOf(recording.id);
-    // Edits reach other interviewers through the candidate, so only the host draws ahead.
-    const expected = membership?.role === "colleague" ? undefined : lastDesign(recording);
     const options = { session, transport, kinds, id };
     const { close, ...shared } = isCandidate
       ? hostAsCandidate({ ...options, name: name || "Candidate" })
-      : joinAsInterviewer(
-          { ...options, name: name || "Interviewer" },
-          { expected, unsettled: pendingEdits.read(), persist: pendingEdits.write },
-        );
+      : joinWithStoredEdits({ ...options, name: name || "Interviewer" }, remote);
     uiStore(session).set(collaborationSlice, {
       ...shared,
       transport,
       hidesWhenAlone: true,
       canHidePointer: !isCandidate,
     });
-    const warn = (event: Event) => pendingEdits.areAtRisk() && event.preventDefault();
-    window.addEventListener("beforeunload", warn);
     return () => {
-      window.removeEventListener("beforeunload", warn);
       uiStore(session).set(collaborationSlice, null);
       close();
       if (room === null) transport.leave();
@@ -64,20 +51,6 @@ export function shareCanvas(session: Session, remote: RemoteInterview): () => vo
     unsubscribe();
     stopFitting();
     stopSharing();
-  };
-}
-
-/** An interviewer's unsent edits survive a reload. Until the candidate has accepted one, they also outlive the tab. */
-function pendingEditsOf(interviewId: string) {
-  const inTab = tabRoomStorage(interviewId);
-  const early = earlyEditsOf(interviewId);
-  return {
-    read: (): PendingEdits => parseUnsettled(inTab.read() ?? early.read()),
-    write(pending: PendingEdits): void {
-      inTab.write(pending);
-      early.write(pending.settled === 0 && pending.proposals.length > 0 ? pending : null);
-    },
-    areAtRisk: (): boolean => parseUnsettled(inTab.read()).proposals.length > 0 && early.read() === null,
   };
 }
 

@@ -112,12 +112,12 @@ function diffTables<Item>(before: Table<Item>, after: Table<Item>): TableChange<
 }
 
 function withRetiredIds(
-  { ending, spent }: NonNullable<Design["newIds"]>,
+  { spent, ...others }: NonNullable<Design["newIds"]>,
   change: Change,
 ): NonNullable<Design["newIds"]> {
   const records = tableNames.flatMap((name): readonly RecordChange<unknown>[] => change[name]?.records ?? []);
   const removed = idsOf(records.filter(({ after }) => after === undefined));
-  return { ending, spent: removed.length === 0 ? spent : unique([...spent, ...removed]) };
+  return { ...others, spent: removed.length === 0 ? spent : unique([...spent, ...removed]) };
 }
 
 function applyToTable<Item extends object>(

@@ -51,8 +51,8 @@ export function toIdSlug(text: string): string {
  * contains the IDs already allocated in the same batch.
  */
 export function nextId(design: Design, prefix: string, reserved: ReadonlySet<string> = new Set()): string {
-  const base = toIdSlug(prefix.replace(guestSuffixPattern, ""));
-  const { ending = "", spent = [] } = design.newIds ?? {};
+  const { ending = "", spent = [], isOpaque = false } = design.newIds ?? {};
+  const base = isOpaque ? "item" : toIdSlug(prefix.replace(guestSuffixPattern, ""));
   const notes = new Set(idsOf(allAnnotations(design.shown?.main ?? design)));
   for (let number = 1; ; number += 1) {
     const id = `${base}${number === 1 ? "" : `-${number}`}${ending}`;

@@ -366,11 +366,12 @@ export function createEditController(options: EditControllerOptions): EditContro
       if (step !== null) applyStep(step, (change) => change, step.selectionAfter);
     },
     steps: history.steps,
-    enableCollaboration(undoHandler, idSuffix) {
+    enableCollaboration(undoHandler, idSuffix, isOpaque = false) {
       collaborativeUndo = undoHandler;
       const { stored, proposalId } = getState();
       if (stored.newIds?.ending === idSuffix) return;
-      const next = proposalState({ ...stored, newIds: { spent: [], ...stored.newIds, ending: idSuffix } }, proposalId);
+      const newIds = { spent: [], ...stored.newIds, ending: idSuffix, isOpaque };
+      const next = proposalState({ ...stored, newIds }, proposalId);
       setState({ ...next, ...viewState(getState(), next.design, selection()) });
     },
     enterField(field) {

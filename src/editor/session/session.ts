@@ -249,7 +249,7 @@ export interface Session {
   /** Applies a remote change. If the session mirrors a design stored elsewhere, `message` becomes its status. */
   applyRemoteChange(change: Change, message?: string): void;
   /** Makes undo preserve other users' changes. New IDs get the given suffix and are never reused. */
-  enableCollaboration(collaborativeUndo: CollaborativeUndo, idSuffix: string): void;
+  enableCollaboration(collaborativeUndo: CollaborativeUndo, idSuffix: string, hasOpaqueIds?: boolean): void;
   /** Enables or disables editing of a design stored elsewhere, and shows `message` as the status. */
   setFollowerEditable(message: string, canEdit: boolean): void;
   /** Calls the listener with each change to the stored design and its source. Returns an unsubscribe function. */

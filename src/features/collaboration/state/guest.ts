@@ -16,6 +16,7 @@ import type {
   Participant,
   SyncMessageOf,
 } from "#src/features/collaboration/model/messages.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import type { Roster } from "./host.ts";
 import { createSharedUndo, mergeChange } from "./merge-change.ts";
 import { otherMembersOf, syncChannel, type Transport } from "./transport.ts";
@@ -42,6 +43,8 @@ export interface PendingEdits {
 
 export interface Guest {
   readonly store: StoreApi<GuestState>;
+  /** Replaces the unsent edits with those that another window has stored. Does nothing while in sync. */
+  adoptPending(pending: PendingEdits): void;
   close(): void;
 }
 
@@ -57,6 +60,8 @@ export interface GuestOptions {
   readonly describeAccess: (state: GuestState) => string;
   /** The design that the host is expected to have. If it's set, the guest can edit before the first sync. */
   readonly expected?: Design | undefined;
+  /** If true, the host gets only the outcome of edits that were made in its absence, and no ID contains a name. */
+  readonly hidesDrafts?: boolean;
   readonly unsettled?: PendingEdits;
   readonly persist?: (unsettled: PendingEdits) => void;
   readonly onRejected?: (number: number) => void;
@@ -67,7 +72,7 @@ export interface GuestOptions {
  * them.
  */
 export function startGuest(options: GuestOptions): Guest {
-  const { session, transport, kinds, name, token, canHost } = options;
+  const { session, transport, kinds, name, token, canHost, hidesDrafts = false } = options;
   const channel = syncChannel(transport);
   let { settled, proposals: edits }: PendingEdits = options.unsettled ?? { settled: 0, proposals: [] };
   const store = createStore<GuestState>(() => ({
@@ -84,6 +89,10 @@ export function startGuest(options: GuestOptions): Guest {
   let confirmed: { readonly hostId: string; readonly epoch: string; revision: number; design: Design } | null = null;
   let lastNotifiedNumber = settled;
   let lastAccessKey = "";
+  let lastSentNumber = settled;
+  let isClosed = false;
+  const sentEdits = () => edits.filter(({ number }) => number <= lastSentNumber);
+  const unsentEdits = () => edits.filter(({ number }) => number > lastSentNumber);
 
   function sendHello(to: string): void {
     setState({ isInSync: false });
@@ -104,14 +113,50 @@ export function startGuest(options: GuestOptions): Guest {
     persistPending();
   }
 
+  function withEdits(design: Design, applied: readonly GuestEdit[]): Design {
+    return applied.reduce((current, { change, isUndo }) => mergeChange(current, change, isUndo, kinds).design, design);
+  }
+
   function showPendingChanges(): void {
     if (confirmed === null) return;
-    const optimisticDesign = edits.reduce(
-      (current, { change, isUndo }) => mergeChange(current, change, isUndo, kinds).design,
-      confirmed.design,
-    );
+    const optimisticDesign = withEdits(confirmed.design, edits);
     session.applyRemoteChange(diffDesigns(session.getStored(), optimisticDesign));
     setState({ design: optimisticDesign });
+  }
+
+  function replaceUnsent(replacements: readonly Omit<GuestEdit, "number">[]): void {
+    edits = [...sentEdits(), ...replacements].map((edit, index) => ({ ...edit, number: settled + index + 1 }));
+    setState({ pendingCount: edits.length });
+    showPendingChanges();
+  }
+
+  function sendUnsent(hostId: string): void {
+    for (const edit of unsentEdits()) channel.send({ type: "propose", proposal: edit }, { to: hostId });
+    lastSentNumber = settled + edits.length;
+  }
+
+  /** Sends the unsent edits as one change, without anything that they added and then deleted or replaced. */
+  async function sendOutcome(): Promise<void> {
+    const drawn = session.getStored();
+    const wording = await session.currentWording(drawn).catch(() => confirmed?.design.text);
+    if (isClosed || confirmed === null || !getState().isInSync || unsentEdits().length === 0) return;
+    if (drawn !== session.getStored()) return sendOutcome();
+    const known = withEdits(confirmed.design, sentEdits());
+    notifyConflicts(known);
+    const change = diffDesigns(known, outgoingDesign(drawn, wording));
+    replaceUnsent(isEmpty(change) ? [] : [{ change, isUndo: false }]);
+    persistPending();
+    sendUnsent(confirmed.hostId);
+  }
+
+  /** The host can't report an edit that it never gets. */
+  function notifyConflicts(known: Design): void {
+    let design = known;
+    for (const { change, isUndo } of unsentEdits()) {
+      const merged = mergeChange(design, change, isUndo, kinds);
+      if (merged.says !== null) session.notify("info", merged.says);
+      design = merged.design;
+    }
   }
 
   function notifyRejection({ number, says }: EditRejection): void {
@@ -141,13 +186,15 @@ export function startGuest(options: GuestOptions): Guest {
     const missed = state.missed.filter(({ revision }) => revision > (confirmed?.revision ?? 0));
     const design = missed.reduce((current, { change }) => applyChange(current, change), from);
     confirmed = { hostId, epoch: state.epoch, revision: state.revision, design };
-    session.enableCollaboration(createSharedUndo(kinds), guestIdSuffix(state.you));
+    session.enableCollaboration(createSharedUndo(kinds), guestIdSuffix(state.you), hidesDrafts);
     acknowledge(state.settled);
     showPendingChanges();
     updateRoster(state.people, state.you);
     setState({ isInSync: true, failure: null });
     if (state.refusal !== null) notifyRejection(state.refusal);
-    for (const edit of edits) channel.send({ type: "propose", proposal: edit }, { to: hostId });
+    for (const edit of sentEdits()) channel.send({ type: "propose", proposal: edit }, { to: hostId });
+    if (hidesDrafts && unsentEdits().length > 0) void sendOutcome();
+    else sendUnsent(hostId);
   }
 
   function applyEntry({ revision, by, number, change }: ChangeLogEntry): void {
@@ -196,7 +243,10 @@ export function startGuest(options: GuestOptions): Guest {
       edits = [...edits, edit];
       setState({ design: applyChange(design, change) });
       persistPending();
-      if (isInSync) channel.send({ type: "propose", proposal: edit }, { to: confirmed.hostId });
+      if (!isInSync) return;
+      // An undo can restore outdated text, which names what was deleted.
+      if (hidesDrafts && (isUndo || unsentEdits().length > 1)) void sendOutcome();
+      else sendUnsent(confirmed.hostId);
     }),
     transport.onState(() => {
       const isHostPresent = otherMembersOf(transport).some(({ id }) => id === confirmed?.hostId);
@@ -207,7 +257,7 @@ export function startGuest(options: GuestOptions): Guest {
   if (options.expected !== undefined) {
     confirmed = { hostId: "", epoch: "", revision: 0, design: options.expected };
     // The host numbers its guests from 1, and its own IDs have no suffix.
-    session.enableCollaboration(createSharedUndo(kinds), guestIdSuffix(1));
+    session.enableCollaboration(createSharedUndo(kinds), guestIdSuffix(1), hidesDrafts);
     showPendingChanges();
     setState({ access: "draw" });
   }
@@ -215,7 +265,11 @@ export function startGuest(options: GuestOptions): Guest {
 
   return {
     store,
+    adoptPending({ proposals }) {
+      if (!getState().isInSync) replaceUnsent(proposals);
+    },
     close() {
+      isClosed = true;
       callAll(cleanups);
     },
   };

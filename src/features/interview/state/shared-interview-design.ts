@@ -5,7 +5,7 @@ import { startHost } from "#src/features/collaboration/state/host.ts";
 import { startPresence } from "#src/features/collaboration/state/presence.ts";
 import type { Transport } from "#src/features/collaboration/state/transport.ts";
 
-interface SharedDesignOptions {
+export interface SharedDesignOptions {
   readonly session: Session;
   readonly transport: Transport;
   readonly kinds: KindDirectory;
@@ -41,6 +41,7 @@ export function joinAsInterviewer(
     ...options,
     ...pendingEdits,
     token: id,
+    hidesDrafts: true,
     canHost: ({ isOwner }) => !isOwner,
     describeAccess,
   });
@@ -49,6 +50,7 @@ export function joinAsInterviewer(
   session.setFollowerEditable(describeAccess(state), state.access === "draw");
   return {
     presence,
+    adoptPending: guest.adoptPending,
     close(): void {
       presence.close();
       guest.close();

@@ -20,8 +20,10 @@ export function findMentioned(
 }
 
 /** The ID depends only on the name and on the other entities, so that an export needn't state it. */
-function newEntity({ entities }: Draft, { name, id }: EntityMention): Entity {
+function newEntity(draft: Draft, { name, id }: EntityMention): Entity {
+  const { entities, before } = draft;
   if (id !== undefined && isValidId(id)) return { id, name };
+  if (before.newIds?.isOpaque) return { id: draft.newId(name), name };
   let unused = toIdSlug(name);
   for (let number = 2; entities.has(unused); number += 1) unused = `${toIdSlug(name)}-${number}`;
   return { id: unused, name };
