@@ -13,6 +13,7 @@ import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { startReview } from "#src/features/interview/state/review.ts";
 import { roomMemberships } from "#src/features/interview/storage/room-memberships.ts";
 import { InterviewContext } from "#src/features/interview/ui/interview-context.ts";
+import { DeliveryContext } from "#src/features/interview/ui/room/use-delivery.ts";
 import { createInterviewEngine } from "#src/features/interview/workers/interview-engine.ts";
 import styles from "../application.module.css";
 import { openMirrorSession } from "../sessions.ts";
@@ -57,7 +58,11 @@ function openInterviewSession(
   const { session, close } = openMirrorSession(recording.id, lastDesign(recording), "This design is read-only here");
   function showInEditor(screen: ReactNode, available: readonly Action[]): void {
     const actions = createActionRegistry(available);
-    show(<EditorProvider editor={{ session, actions }}>{screen}</EditorProvider>);
+    show(
+      <EditorProvider editor={{ session, actions }}>
+        <DeliveryContext value={{ remote, me }}>{screen}</DeliveryContext>
+      </EditorProvider>,
+    );
   }
   let closeView = () => {};
 

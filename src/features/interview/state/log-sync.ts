@@ -1,5 +1,6 @@
 import type { EncryptedRoom } from "#src/editor/session/encrypted-room.ts";
-import { eventKey } from "#src/features/interview/model/recording/recording.ts";
+import { candidate, eventKey } from "#src/features/interview/model/recording/recording.ts";
+import { withoutReplacedEvents } from "#src/features/interview/model/recording/without-replaced-events.ts";
 import { type InterviewMessage, readMessage } from "#src/features/interview/model/room/messages.ts";
 import { newEvents } from "#src/features/interview/model/room/new-events.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
@@ -28,8 +29,13 @@ export function createLogSync(
 ) {
   const channel = interviewChannel(room);
   const peers = new Map<string, Peer>();
-  const visibleEvents = (isInner: boolean) =>
-    log.store.getState().recording.events.filter((event) => !isPrivate(event) && (isInner || !isWithheld(event)));
+  function visibleEvents(isInner: boolean): readonly InterviewEvent[] {
+    const { events } = log.store.getState().recording;
+    const current = new Set(withoutReplacedEvents(events));
+    // The host accepts the candidate's events only without gaps.
+    const isCurrent = (event: InterviewEvent) => event.by === candidate || current.has(event);
+    return events.filter((event) => isCurrent(event) && !isPrivate(event) && (isInner || !isWithheld(event)));
+  }
   const cleanups = [
     room.onMemberConnected(({ id }) => peers.delete(id)),
     room.onState((state) => {

@@ -3,6 +3,7 @@ import type { EncryptedRoom, RoomCredentials } from "#src/editor/session/encrypt
 import type { StorageResult } from "#src/editor/session/ports.ts";
 import type { InterviewResult } from "#src/features/interview/model/progress/progress.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
+import type { Receipt } from "#src/features/interview/model/room/receipt.ts";
 import type { InterviewEvent } from "#src/features/interview/model/round/events.ts";
 import type { InterviewTaskName, RequestOf, ResponseOf } from "#src/features/interview/model/worker-tasks.ts";
 
@@ -73,6 +74,8 @@ export interface RoomMembership {
   readonly isClosed: boolean;
   /** True once the full question has been shared with the candidate. */
   readonly isHandedOver: boolean;
+  /** The candidate's latest receipt. Only interviewers store it. */
+  readonly receipt?: Receipt;
   /** The time when this browser first saw that the interview had ended. */
   readonly endedMs: number | null;
 }

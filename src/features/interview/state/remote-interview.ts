@@ -6,6 +6,7 @@ import { candidate } from "#src/features/interview/model/recording/recording.ts"
 import { awaitsCandidate } from "#src/features/interview/model/room/awaits-candidate.ts";
 import { removePlaceholders } from "#src/features/interview/model/room/disclosed-question.ts";
 import type { InterviewMessage } from "#src/features/interview/model/room/messages.ts";
+import { createReceipt } from "#src/features/interview/model/room/receipt.ts";
 import { isPrivate } from "#src/features/interview/model/round/events.ts";
 import type { InterviewLog } from "./interview-log.ts";
 import { createLogSync } from "./log-sync.ts";
@@ -172,6 +173,12 @@ function joinRoomAsGuest(
     for (const peer of peers.values()) sync.sendNews(peer);
   };
 
+  async function sendReceipt(to: string): Promise<void> {
+    const receipt = createReceipt(log.store.getState().recording.events, membership().isHandedOver);
+    await log.whenSaved();
+    channel.send({ type: "receipt", receipt }, { to });
+  }
+
   function handleMessage(message: InterviewMessage, { id, isOwner }: RoomMember): void {
     if (!isOwner) return;
     if (message.type === "has") {
@@ -188,7 +195,9 @@ function joinRoomAsGuest(
           log.amend({ question: disclosed.question });
       }
       if (!sync.take(id, message, (event) => isInner || !isPrivate(event))) report({ error: "unreadable" });
-    } else report({ error: message.type === "taken" ? "taken" : "unreadable" });
+      else if (!isInner) void sendReceipt(id);
+    } else if (message.type === "receipt") updateMembership({ receipt: message.receipt });
+    else report({ error: message.type === "taken" ? "taken" : "unreadable" });
   }
 
   stops.push(

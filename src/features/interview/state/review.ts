@@ -40,7 +40,6 @@ export interface ReviewState {
   readonly summary: InterviewSummary | null;
   /** True for a candidate whose interviewer hasn't shared the full question or, without a room, feedback. */
   readonly hidesRatings: boolean;
-  readonly isInRoom: boolean;
   readonly failure: string | null;
 }
 
@@ -95,7 +94,6 @@ export function startReview(
     speed: 4,
     analysis: null,
     summary: null,
-    isInRoom: membership !== null,
     failure: null,
   }));
   const { getState, setState } = store;

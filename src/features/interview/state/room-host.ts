@@ -82,6 +82,11 @@ export function hostRoom(
     return { type: "welcome", file: printRecording({ ...recording, question, events: sync.visibleEvents(isInner) }) };
   }
 
+  function forwardReceipt({ id: to, isInner }: Peer): void {
+    const { receipt } = membership();
+    if (isInner && receipt !== undefined) channel.send({ type: "receipt", receipt }, { to, isInner });
+  }
+
   function addPeer(to: string, isInner: boolean, token: string, keys: readonly string[]): void {
     if (!isInner && token !== membership().token) {
       channel.send({ type: "taken" }, { to });
@@ -92,6 +97,7 @@ export function hostRoom(
     if (!isInner) report({ isJoining: false });
     sync.sayWhatIsHere(to, isInner, "host");
     syncPeer(peer, true);
+    forwardReceipt(peer);
     reportPeers();
   }
 
@@ -104,7 +110,10 @@ export function hostRoom(
       respond({ type: "invitation", name, minutes: recording.minutes });
     } else if (message.type === "enter") respond(isInner ? welcome(true) : admitCandidate(message.token, message.name));
     else if (message.type === "has") addPeer(to, isInner, message.token, message.keys);
-    else if (peers.get(to)?.isInner === isInner) {
+    else if (message.type === "receipt" && to === findCandidatePeer()?.id) {
+      updateMembership({ receipt: message.receipt });
+      for (const peer of peers.values()) forwardReceipt(peer);
+    } else if (peers.get(to)?.isInner === isInner) {
       const canSend = (event: InterviewEvent) =>
         isInner ? event.by !== candidate && event.by !== log.by : event.by === candidate && !isPrivate(event);
       if (message.type !== "news" || !sync.take(to, message, canSend)) report({ error: "unreadable" });

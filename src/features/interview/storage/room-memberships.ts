@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { receiptSchema } from "#src/features/interview/model/room/receipt.ts";
 import type { MembershipStore, RoomMembership } from "#src/features/interview/state/ports.ts";
 
 const key = "plimsoll.seats";
@@ -12,6 +13,7 @@ const membershipSchema = v.object({
   token: v.string(),
   isClosed: v.boolean(),
   isHandedOver: v.boolean(),
+  receipt: v.exactOptional(receiptSchema),
   endedMs: v.nullable(v.number()),
 });
 

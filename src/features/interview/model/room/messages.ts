@@ -6,6 +6,7 @@ import { questionSchema } from "../questions/question-schema.ts";
 import { validateQuestionSpec } from "../questions/read-question.ts";
 import { elapsedMsSchema, eventsSchema, maxInterviewEvents } from "../round/event-schema.ts";
 import { interviewLengths } from "../round/phases.ts";
+import { receiptSchema } from "./receipt.ts";
 
 /** All participants communicate only with the host, the interviewer who opened the room. */
 const messageSchema = v.variant("type", [
@@ -23,6 +24,8 @@ const messageSchema = v.variant("type", [
     events: eventsSchema,
     told: v.exactOptional(v.object({ question: questionSchema, isWhole: v.boolean() })),
   }),
+  // The candidate confirms each update once it's saved. The host forwards that to the other interviewers.
+  v.object({ type: v.literal("receipt"), receipt: receiptSchema }),
 ]);
 
 export type InterviewMessage = Parsed<typeof messageSchema> | { readonly type: "unreadable" };

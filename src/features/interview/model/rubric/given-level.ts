@@ -13,6 +13,8 @@ export interface GivenLevel {
 
 const itemPrefix = "level ";
 
+export const isLevelItem = (item: string): boolean => item.startsWith(itemPrefix);
+
 /** A level is stored as a rating, so it reaches the candidate only when the other ratings do. Null withdraws it. */
 export function levelEvent(level: Level | null): InterviewEventData {
   return { type: "checked", item: itemPrefix + (level ?? "none"), isMet: true };
@@ -20,7 +22,7 @@ export function levelEvent(level: Level | null): InterviewEventData {
 
 /** Returns each interviewer's latest choice. */
 export function listGivenLevels({ events, people }: Recording): readonly GivenLevel[] {
-  const choices = eventsOf(events, "checked").filter(({ by, item }) => by !== candidate && item.startsWith(itemPrefix));
+  const choices = eventsOf(events, "checked").filter(({ by, item }) => by !== candidate && isLevelItem(item));
   return [...keyBy(choices, ({ by }) => by).values()].flatMap(({ by, item }) => {
     const level = levels.find((one) => item === itemPrefix + one);
     return level ? { by, name: findById(people, by)?.name || "Interviewer", level } : [];

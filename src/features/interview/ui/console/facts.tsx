@@ -5,6 +5,7 @@ import { estimateUnitFormats } from "#src/features/interview/model/round/estimat
 import { answerForTopic, topicTitles } from "#src/features/interview/model/round/topics.ts";
 import { replyTo } from "#src/features/interview/model/steps/match-topics.ts";
 import { useInterview } from "../interview-context.ts";
+import { useDelivery } from "../room/use-delivery.ts";
 import styles from "./console.module.css";
 import { ConsoleButton } from "./console-button.tsx";
 
@@ -34,8 +35,10 @@ export function SuggestedFact(): ReactElement | null {
 }
 
 function Fact({ topic, action }: { readonly topic: Topic; readonly action?: string }): ReactElement | null {
-  const { log, recording, round } = useInterview();
+  const { log, recording } = useInterview();
+  const { isDelivered } = useDelivery();
   const { question } = recording;
+  const sent = recording.events.find((event) => event.type === "topic" && event.topic === topic);
   const answer = answerForTopic(topic, question, specOf(recording));
   if (answer === null) return null;
   return (
@@ -47,8 +50,8 @@ function Fact({ topic, action }: { readonly topic: Topic; readonly action?: stri
         </b>{" "}
         {answer}
       </p>
-      {round.topics.has(topic) ? (
-        <small>Sent</small>
+      {sent ? (
+        <small>{sent.by === candidate || isDelivered(sent) ? "Sent" : "Not delivered yet"}</small>
       ) : (
         <ConsoleButton onClick={() => log.add({ type: "topic", topic })}>{action ?? "Send"}</ConsoleButton>
       )}

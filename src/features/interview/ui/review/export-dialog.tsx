@@ -14,6 +14,7 @@ import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { createReplay, lastDesign } from "#src/features/interview/model/recording/replay.ts";
+import { withoutReplacedEvents } from "#src/features/interview/model/recording/without-replaced-events.ts";
 import { isPrivate } from "#src/features/interview/model/round/events.ts";
 import type { ReportDocument } from "#src/io/report/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
@@ -42,7 +43,9 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const people = recording.people.map((person) =>
     person.id === candidate ? { ...person, name: name.trim() } : person,
   );
-  const exported: Recording = { ...(includesPrivate ? recording : removePrivateEvents(recording)), people };
+  const events = withoutReplacedEvents((includesPrivate ? recording : removePrivateEvents(recording)).events);
+  const shownEvents = events.filter((event) => !hidesRatings || event.type !== "checked" || event.by === candidate);
+  const exported: Recording = { ...recording, events: shownEvents, people };
   const title = exportTitle(exported);
   const reference = recording.question.reference === undefined ? "" : "the reference, ";
   const isAnalyzed = analysis?.progress === 1;

@@ -1,11 +1,14 @@
-import type { ReactElement } from "react";
+import { type ReactElement, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
-import { type Feedback, feedbackEvent } from "#src/features/interview/model/recording/feedback.ts";
+import { type Feedback, feedbackEvent, isFeedback } from "#src/features/interview/model/recording/feedback.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
+import { eventsOf } from "#src/features/interview/model/round/events.ts";
 import { useInterview, useLog } from "../interview-context.ts";
+import { useDelivery } from "../room/use-delivery.ts";
 import { useNoteDraft } from "../scoring/note-draft.ts";
+import { ExportDialog } from "./export-dialog.tsx";
 import styles from "./review-page.module.css";
 
 /** An interviewer writes their own feedback here, and everyone reads the others'. */
@@ -26,12 +29,25 @@ export function FeedbackCards({ feedback }: { readonly feedback: readonly Feedba
   );
 }
 
-/** A draft stays in this browser, because every shared version remains in the candidate's recording. */
+/** A draft stays in this browser, because the candidate's browser stores every version that it receives. */
 function FeedbackField({ shared }: { readonly shared: string }): ReactElement {
   const { log, recording } = useInterview();
   const [draft, setDraft] = useNoteDraft(recording.id, "feedback");
+  const [isExporting, setExporting] = useState(false);
+  const { route, isDelivered } = useDelivery();
   const text = draft ?? shared;
   const isChanged = text !== shared;
+  const latest = eventsOf(recording.events, "note").findLast((note) => isFeedback(note) && note.by === log.by);
+  const isUndelivered = !isChanged && latest !== undefined && !isDelivered(latest);
+  const needsExport = route === "export";
+
+  function describeStatus(): string {
+    if (isChanged) return needsExport ? "Not in exports yet" : "Not shared yet";
+    if (!isUndelivered) return shared === "" ? "" : "Shared in the candidate's review and in exports";
+    return needsExport
+      ? "The candidate isn't connected, so send them an export."
+      : "Not delivered yet. If the candidate has left, send them an export.";
+  }
 
   function share(): void {
     if (isChanged) log.add(feedbackEvent(text));
@@ -49,12 +65,16 @@ function FeedbackField({ shared }: { readonly shared: string }): ReactElement {
       />
       <footer>
         <Button size="small" variant={isChanged ? "primary" : "default"} onClick={share}>
-          Share feedback
+          {needsExport ? "Save feedback" : "Share feedback"}
         </Button>
-        <small aria-live="polite">
-          {isChanged ? "Not shared yet" : shared !== "" && "Shared in the candidate's review and in exports"}
-        </small>
+        <small aria-live="polite">{describeStatus()}</small>
+        {isUndelivered && (
+          <Button size="small" onClick={() => setExporting(true)}>
+            Export with feedback
+          </Button>
+        )}
       </footer>
+      {isExporting && <ExportDialog onClose={() => setExporting(false)} />}
     </div>
   );
 }

@@ -6,7 +6,8 @@ import { candidate } from "#src/features/interview/model/recording/recording.ts"
 import { type Area, areaTitles, formatScore } from "#src/features/interview/model/rubric/areas.ts";
 import { formatGivenLevel, type GivenLevel, levelEvent } from "#src/features/interview/model/rubric/given-level.ts";
 import type { InterviewSummary } from "#src/features/interview/model/rubric/summarize-interview.ts";
-import { useLog, useReviewState } from "../interview-context.ts";
+import { useLog } from "../interview-context.ts";
+import { useDelivery } from "../room/use-delivery.ts";
 import styles from "./results-card.module.css";
 
 export function ResultsCard({ areas, partialAreas, basis, givenLevels }: InterviewSummary): ReactElement {
@@ -51,10 +52,16 @@ const levelOptions = [
   ...levels.map((value) => ({ value, label: capitalize(value) })),
 ];
 
+const sharingSteps = {
+  room: "share the full question or send an export",
+  "same-browser": "share feedback or send an export",
+  export: "send an export",
+} as const;
+
 function LevelChoice({ given }: { readonly given: GivenLevel | undefined }): ReactElement {
   const log = useLog();
   const label = "Your level for the candidate";
-  const shared = useReviewState(({ isInRoom }) => (isInRoom ? "the full question" : "feedback"));
+  const { route } = useDelivery();
   return (
     <div className={styles["level"]}>
       <span aria-hidden>{label}</span>
@@ -64,7 +71,7 @@ function LevelChoice({ given }: { readonly given: GivenLevel | undefined }): Rea
         options={levelOptions}
         onChange={(level) => log.add(levelEvent(level === "none" ? null : level))}
       />
-      <small>The candidate sees it once you share {shared} or send an export.</small>
+      <small>The candidate sees it once you {sharingSteps[route]}.</small>
     </div>
   );
 }

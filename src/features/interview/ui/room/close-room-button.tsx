@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { useStore } from "zustand";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
@@ -12,6 +13,7 @@ interface CloseRoomButtonProps {
 export function CloseRoomButton({ remote, onClosed, ...buttonProps }: CloseRoomButtonProps) {
   const [isConfirming, setConfirming] = useState(false);
   const [problem, setProblem] = useState("");
+  const isCandidateAway = useStore(remote.store, ({ membership, peerId }) => membership?.token !== "" && peerId === null);
   async function close(): Promise<void> {
     setConfirming(false);
     const error = await remote.closeRoom();
@@ -32,6 +34,7 @@ export function CloseRoomButton({ remote, onClosed, ...buttonProps }: CloseRoomB
         onCancel={() => setConfirming(false)}
       >
         Both invitation links will stop working. Participants keep their recordings.
+        {isCandidateAway && " The candidate is offline, so any undelivered changes or feedback will need an export."}
       </ConfirmDialog>
     </>
   );

@@ -2,6 +2,8 @@ import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { confirmsEvent } from "#src/features/interview/model/room/receipt.ts";
+import { eventsOf } from "#src/features/interview/model/round/events.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { CloseRoomButton } from "./close-room-button.tsx";
 import styles from "./room.module.css";
@@ -49,7 +51,20 @@ export function RoomBanner({ remote }: { readonly remote: RemoteInterview }) {
 }
 
 function RoomStillOpenBanner({ remote, status }: { readonly remote: RemoteInterview; readonly status: string }) {
-  const isHandedOver = useStore(remote.store, ({ membership }) => membership?.isHandedOver === true);
+  const { membership } = useStore(remote.store);
+  const isHandedOver = membership?.isHandedOver === true;
+  const lastRating = useStore(remote.log.store, ({ recording }) =>
+    eventsOf(recording.events, "checked").findLast(({ by }) => by === remote.log.by),
+  );
+
+  function describeSharing(): string {
+    if (!isHandedOver) return "Sharing also shows the candidate all checks, your ratings, and your level.";
+    const receipt = membership?.receipt;
+    if (receipt?.hasFullQuestion !== true) return "The full question isn't delivered yet.";
+    if (lastRating !== undefined && !confirmsEvent(receipt, lastRating)) return "Your last rating isn't delivered yet.";
+    return "The candidate has the full question, and sees your ratings and level as you change them.";
+  }
+
   const actions = (
     <>
       <Button size="small" disabled={isHandedOver} onClick={remote.shareFullQuestion}>
@@ -60,10 +75,7 @@ function RoomStillOpenBanner({ remote, status }: { readonly remote: RemoteInterv
   );
   return (
     <Banner actions={actions}>
-      The room is still open. {status}{" "}
-      {isHandedOver
-        ? "The candidate has the full question, and sees your ratings and level as you change them."
-        : "Sharing also shows the candidate all checks, your ratings, and your level."}
+      The room is still open. {status} {describeSharing()}
     </Banner>
   );
 }
