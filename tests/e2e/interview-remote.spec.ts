@@ -26,6 +26,7 @@ const modelAnswer = "Links are immutable, so they cache well";
 const unusedHint = "A hot key gets so much traffic";
 const verdict = /Right\.|Not quite\./;
 const answerKey = /"right":\[\d|"feedback":/;
+const sharedStatus = "Shared in the candidate's review and in exports";
 const longTimeout = { timeout: 40_000 };
 
 /** Opens the link in a separate browser context that records every message it decrypts. */
@@ -79,6 +80,13 @@ async function drawStroke(page: Page, y: number): Promise<void> {
 
 async function exportDesign(page: Page): Promise<string> {
   return (await captureDownload(page, () => runCommand(page, "Export design file"))).bytes.toString();
+}
+
+async function exportRecording(page: Page): Promise<string> {
+  await pressButton(page, "Export");
+  const { bytes } = await captureDownload(page, () => pressButton(page, "Download recording"));
+  await page.keyboard.press("Escape");
+  return bytes.toString();
 }
 
 test("two people draw and type at once, one reconnects, and answers and notes stay private", async ({
@@ -140,11 +148,8 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await Promise.all([sendMessage(candidate, "I added Bravo"), sendMessage(interviewer, "What calls Charlie?")]);
   await expect(candidate.getByText(/Your changes are saved here/)).toBeVisible(longTimeout);
   await expect(outlineItem(interviewer, "Bravo")).toHaveCount(0);
-  const canCloseTab = () => interviewer.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
-  expect(await canCloseTab()).toBe(false);
   await candidate.context().setOffline(false);
   await expectOnBothCanvases("Bravo", "Charlie");
-  await expect.poll(canCloseTab).toBe(true);
   await expect(conversation).toContainText("What calls Charlie?");
   await expect(region(interviewer, "Conversation")).toContainText("I added Bravo");
   const diagram = JSON.parse(await exportDesign(candidate));
@@ -174,10 +179,9 @@ test("two people draw and type at once, one reconnects, and answers and notes st
   await expect(conversation).toContainText(verdict);
   await showView(candidate, "Summary");
   await expect(region(candidate, "Feedback from Kim Okafor")).toContainText("Explain the hot key first", longTimeout);
+  await expect(interviewer.getByText(sharedStatus)).toBeVisible(longTimeout);
   await expect(candidate.getByText(/hasn't shared all of the question's checks/)).toBeVisible();
-  await pressButton(candidate, "Export");
-  const file = (await captureDownload(candidate, () => pressButton(candidate, "Download recording"))).bytes.toString();
-  await candidate.keyboard.press("Escape");
+  const file = await exportRecording(candidate);
   expect(file).toMatch(/Alpha.*Bravo.*Charlie/s);
   for (const candidateData of [file, await readDecrypted(candidate), await dumpStorage(candidate)]) {
     expect(candidateData).toContain("clicks 10 per day");
@@ -194,9 +198,11 @@ test("two people draw and type at once, one reconnects, and answers and notes st
 
   await pressButton(interviewer, "Share full question");
   await expect.poll(() => dumpStorage(candidate), longTimeout).toContain(condition);
+  await expect(interviewer.getByText(/The candidate has the full question/)).toBeVisible(longTimeout);
   await pressButton(interviewer, "Close room");
   await pressButton(interviewer, "Close for everyone");
   await expect(interviewer.getByText(/The room is still open/)).toBeHidden();
+  await expect(interviewer.getByText(sharedStatus)).toBeVisible();
   const latecomer = await openInNewContext(browser, faults, link);
   await expect(latecomer.getByRole("heading")).toHaveText("This room is closed", longTimeout);
   await Promise.all([candidate.context().close(), latecomer.context().close()]);
@@ -236,13 +242,106 @@ test("an interview room survives reloads, keeps each interviewer's notes private
   await interviewer.getByRole("link", { name: "Resume" }).press("Enter");
   for (const console of [interviewer, other]) await expect(componentNode(console, "API")).toBeVisible(longTimeout);
 
-  // The edit waits in the interviewer's tab while the candidate is away, even through a reload.
+  // The edit waits in the interviewer's browser while the candidate is away, even without the tab's storage.
   const candidateUrl = candidate.url();
   await candidate.goto("about:blank");
   await quickAdd(interviewer, "API -> Ledger");
+  await interviewer.evaluate(() => sessionStorage.clear());
   await interviewer.reload();
   await candidate.goto(candidateUrl);
   for (const page of [candidate, interviewer, other])
     await expect(outlineItem(page, "Ledger")).toBeAttached(longTimeout);
   await Promise.all([candidate.context().close(), other.context().close()]);
+});
+
+async function drawAndErase(page: Page, name: string): Promise<void> {
+  await quickAdd(page, `Browsers -> ${name}`);
+  await componentNode(page, name).click();
+  await page.keyboard.press("Delete");
+  await expect(outlineItem(page, name)).toHaveCount(0);
+}
+
+test("the candidate gets nothing that was erased in their absence, and only delivered feedback is shared", async ({
+  page: interviewer,
+  browser,
+  faults,
+}) => {
+  const erased = /falcon|osprey|kestrel|heron/i;
+  const { link } = await openRoom(interviewer);
+  await interviewer.keyboard.press("Escape");
+  await drawAndErase(interviewer, "Falcon");
+  await quickAdd(interviewer, "Browsers -> Osprey");
+  await interviewer.reload();
+  await componentNode(interviewer, "Osprey").click();
+  await interviewer.keyboard.press("F2");
+  await interviewer.keyboard.press("ControlOrMeta+A");
+  await interviewer.keyboard.type("Billing\n");
+  await expect(outlineItem(interviewer, "Billing")).toBeAttached();
+
+  const candidate = await openInNewContext(browser, faults, link);
+  await pressButton(candidate, "Join");
+  await expect(outlineItem(candidate, "Billing")).toBeAttached(longTimeout);
+  expect(await readDecrypted(candidate)).toContain("Billing");
+  expect(await readDecrypted(candidate)).not.toMatch(erased);
+  const candidateUrl = candidate.url();
+
+  async function leave(): Promise<void> {
+    await candidate.goto("about:blank");
+    await expect(interviewer.getByText(/The candidate is offline/)).toBeVisible(longTimeout);
+  }
+
+  await test.step("a candidate who returns gets only the result, and the facts that waited", async () => {
+    await leave();
+    await drawAndErase(interviewer, "Kestrel");
+    await quickAdd(interviewer, "Billing -> Ledger");
+    await button(interviewer, "Send").first().press("Enter");
+    await expect(interviewer.getByText("Not delivered yet")).toBeVisible();
+    await candidate.goto(candidateUrl);
+    await expect(outlineItem(candidate, "Ledger")).toBeAttached(longTimeout);
+    await expect(interviewer.getByText("Sent", { exact: true })).toBeVisible(longTimeout);
+    expect(await readDecrypted(candidate)).not.toMatch(erased);
+  });
+
+  await test.step("edits that never arrive are saved as a design, and feedback waits for the candidate", async () => {
+    await leave();
+    await quickAdd(interviewer, "Ledger -> Archive");
+    await finishInterview(interviewer);
+    await expect(interviewer.getByText(/Your last edits didn't reach the candidate/).first()).toBeAttached();
+    await waitForScores(interviewer);
+    expect(await dumpStorage(interviewer)).toContain("Archive");
+    await showView(interviewer, "Summary");
+    for (const text of ["Heron", "Good scoping"]) {
+      await interviewer.getByLabel("Feedback for the candidate").fill(text);
+      await pressButton(interviewer, "Share feedback");
+      await expect(interviewer.getByText(/^Not delivered yet/)).toBeVisible();
+    }
+    await candidate.goto(candidateUrl);
+    await waitForScores(candidate);
+    await expect(interviewer.getByText(sharedStatus)).toBeVisible(longTimeout);
+  });
+
+  await test.step("both recordings have the same edits, and nothing that was erased", async () => {
+    const files = [await exportRecording(interviewer), await exportRecording(candidate)];
+    const [theirs, own] = files.map((file) => JSON.parse(file).events);
+    expect(own).toEqual(theirs);
+    for (const data of [...files, await readDecrypted(candidate), await dumpStorage(candidate)]) {
+      expect(data).toContain("Good scoping");
+      expect(data).not.toMatch(erased);
+    }
+  });
+
+  await test.step("after the room closes, feedback offers an export", async () => {
+    await pressButton(interviewer, "Close room");
+    await pressButton(interviewer, "Close for everyone");
+    await showView(interviewer, "Summary");
+    await interviewer.getByLabel("Feedback for the candidate").fill("Explain the hot key first");
+    await pressButton(interviewer, "Save feedback");
+    await expect(interviewer.getByText("The candidate isn't connected, so send them an export.")).toBeVisible();
+    await expect(interviewer.getByText(sharedStatus)).toHaveCount(0);
+    await expectAccessible(interviewer, "undelivered feedback");
+    await pressButton(interviewer, "Export with feedback");
+    const report = await captureDownload(interviewer, () => pressButton(interviewer, "Markdown"));
+    expect(report.bytes.toString()).toContain("Explain the hot key first");
+  });
+  await candidate.context().close();
 });

@@ -6,6 +6,7 @@ import { joinRoom } from "#src/features/collaboration/transport/relay-room.ts";
 import { createTicket } from "#src/features/collaboration/transport/room-ticket.ts";
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
+import { feedbackEvent, listFeedback } from "#src/features/interview/model/recording/feedback.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
 import {
   candidate,
@@ -16,7 +17,9 @@ import {
 } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { readMessage } from "#src/features/interview/model/room/messages.ts";
+import { confirmsEvent } from "#src/features/interview/model/room/receipt.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
+import { levelEvent, listGivenLevels } from "#src/features/interview/model/rubric/given-level.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { requestToJoin } from "#src/features/interview/state/join-request.ts";
 import { interviewChannel } from "#src/features/interview/state/log-sync.ts";
@@ -195,6 +198,34 @@ it("a guest who joins later doesn't receive the host's notes, even with the full
   expect(eventsIn(host.log).filter(isPrivate)).toHaveLength(1);
 });
 
+it("interviewers get the candidate's receipt only for events that arrived, and no replaced one is sent", async () => {
+  const { host, enter } = await startInterview();
+  const [noor, sam] = [await enter(candidate), await enter("sam")];
+  const isConfirmed = ({ log, state }: typeof host): boolean => {
+    const receipt = state().membership?.receipt;
+    const last = eventsIn(log).findLast(({ by }) => by === log.by);
+    return receipt !== undefined && last !== undefined && confirmsEvent(receipt, last);
+  };
+  const bothFinal = [{ text: "Good scoping" }, { text: "Good scoping" }];
+  noor.cut(true);
+  await eventually(() => expect(host.state().peerId).toBeNull());
+  for (const { log } of [host, sam]) {
+    for (const level of ["junior", "senior"] as const) log.add(levelEvent(level));
+    for (const text of ["Heron", "Good scoping"]) log.add(feedbackEvent(text));
+  }
+  host.remote.shareFullQuestion();
+  await eventually(() => expect(listFeedback(host.log.store.getState().recording)).toMatchObject(bothFinal));
+  expect([host, sam].map(isConfirmed)).toEqual([false, false]);
+  expect(host.state().membership?.receipt?.hasFullQuestion).not.toBe(true);
+  noor.cut(false);
+  await eventually(() => expect([host, sam].map(isConfirmed)).toEqual([true, true]));
+  expect(host.state().membership?.receipt?.hasFullQuestion).toBe(true);
+  const { recording } = noor.log.store.getState();
+  expect(listFeedback(recording)).toMatchObject(bothFinal);
+  expect(listGivenLevels(recording).map(({ level }) => level)).toEqual(["senior", "senior"]);
+  expect(JSON.stringify(recording.events)).not.toMatch(/Heron|junior/);
+});
+
 it("a candidate's typed questions go to the interviewer, whose reply discloses only one fact", async () => {
   const { host, enter } = await startInterview();
   const { log } = await enter(candidate);
@@ -254,7 +285,7 @@ it("a second browser replaces a disconnected candidate, and the first browser is
 });
 
 it("readMessage reports arbitrary JSON as unreadable", async () => {
-  const type = fc.constantFrom("invitation", "enter", "welcome", "has", "news");
+  const type = fc.constantFrom("invitation", "enter", "welcome", "has", "news", "receipt");
   await fc.assert(
     fc.property(type, fc.jsonValue(), (type, value) => {
       for (const data of [value, { type, nowMs: 0, events: [value], keys: value }])

@@ -5,6 +5,7 @@ import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { guestIdSuffix } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { textField } from "#src/core/design/text/stored-text.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -143,7 +144,7 @@ export function startGuest(options: GuestOptions): Guest {
     if (drawn !== session.getStored()) return sendOutcome();
     const known = withEdits(confirmed.design, sentEdits());
     notifyConflicts(known);
-    const change = diffDesigns(known, outgoingDesign(drawn, wording));
+    const change = diffDesigns(known, { ...outgoingDesign(drawn), ...textField(wording) });
     replaceUnsent(isEmpty(change) ? [] : [{ change, isUndo: false }]);
     persistPending();
     sendUnsent(confirmed.hostId);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { PendingEdits } from "#src/features/collaboration/state/guest.ts";
@@ -40,7 +40,10 @@ function drawAndErase(session: Session): void {
   add(session, "Gateway -> Osprey db\nOsprey db holds Heron");
   type(session, "Gateway -> Falcon # kestrel\n# start here");
   session.run("Rename", renameNode, { id: idOf(session, "Osprey DB"), name: "Billing" });
-  edit(session, (design) => ({ ...design, entities: mapRecords(design.entities, (one) => ({ ...one, name: "Bill" })) }));
+  edit(session, (design) => ({
+    ...design,
+    entities: mapRecords(design.entities, (one) => ({ ...one, name: "Bill" })),
+  }));
   remove(session, "Falcon");
 }
 

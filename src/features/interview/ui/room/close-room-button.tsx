@@ -13,7 +13,10 @@ interface CloseRoomButtonProps {
 export function CloseRoomButton({ remote, onClosed, ...buttonProps }: CloseRoomButtonProps) {
   const [isConfirming, setConfirming] = useState(false);
   const [problem, setProblem] = useState("");
-  const isCandidateAway = useStore(remote.store, ({ membership, peerId }) => membership?.token !== "" && peerId === null);
+  const isCandidateAway = useStore(
+    remote.store,
+    ({ membership, peerId }) => membership?.token !== "" && peerId === null,
+  );
   async function close(): Promise<void> {
     setConfirming(false);
     const error = await remote.closeRoom();
