@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
+import { readFromSvg } from "#src/io/embedded-design.ts";
 import { expectAccessible } from "./support/accessibility.ts";
 import {
   captureDownload,
@@ -113,7 +114,7 @@ test("the reference solution meets its last condition after its database gets mo
 test("a report and a custom question open from files, and a corrupt recording is rejected", async ({ page }) => {
   await openRecording(page);
 
-  await test.step("the report has diagrams but no private notes, and reopens as a design", async () => {
+  await test.step("the report has diagrams but no private notes, and reopens as a design on request", async () => {
     await pressButton(page, "Export");
     await expectAccessible(page, "the export dialog", "dialog");
     const exportText = async (name: string) =>
@@ -125,8 +126,11 @@ test("a report and a custom question open from files, and a corrupt recording is
     for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
       expect(text).toMatch(/Handles 38,200\sreq\/s .* is the first limit, at 1\.8× this load/);
     expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
+    expect(readFromSvg(html)).toBeNull();
+    await page.getByRole("switch", { name: "Include editable design" }).press("Space");
+    const editable = await exportText("HTML");
     await page.keyboard.press("Escape");
-    await dropFile(page, "Short links.html", html);
+    await dropFile(page, "Short links.html", editable);
     await expect(designName(page)).toHaveValue("Short links");
     await expect(componentNode(page, "Click counter")).toBeVisible();
   });

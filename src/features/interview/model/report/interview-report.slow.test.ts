@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import { readFromSvg } from "#src/io/embedded-design.ts";
+import { writeHtml } from "#src/io/report/write-html.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
+import { lastDesign } from "../recording/replay.ts";
 import { buildInterviewReport } from "./interview-report.ts";
 
 test("the report names the standbys and counts that its diagram only assumes", async () => {
@@ -19,4 +23,18 @@ test("the report names the standbys and counts that its diagram only assumes", a
   expect(JSON.stringify(report.blocks)).toMatch(/assumes the instance count of [^.]*Menu queue/);
   expect(JSON.stringify(report.blocks)).toMatch(/assumes the capacity of [^.]*Menu DB/);
   expect(JSON.stringify(report.blocks)).toContain("assumes batched writes from Menu worker.");
+});
+
+test("the report embeds the final design only on request", async () => {
+  const started = appendSteps(await startCurrentRecording(), { type: "phase", phase: "draw" });
+  const drawn = appendDrawing(started, "Browsers -> api -> postgres");
+  const design = lastDesign(drawn);
+  const explained = { ...design, nodes: mapRecords(design.nodes, (node) => ({ ...node, reason: "Kestrel" })) };
+  const recording = appendSteps(drawn, explained, { type: "phase", phase: "deepen" });
+  const request = { recording, analysis: analyzeRecording(recording), comparison: null };
+  const html = await writeHtml(buildInterviewReport(request));
+  expect(html).toContain("After Design");
+  expect(readFromSvg(html)).toBeNull();
+  expect(html).not.toContain("Kestrel");
+  expect(readFromSvg(await writeHtml(buildInterviewReport({ ...request, embedDesign: true })))).toContain("Kestrel");
 });

@@ -53,6 +53,8 @@ export interface ReportRequest {
   readonly comparison: ReferenceComparison | null;
   readonly logos?: Logos | undefined;
   readonly hidesRatings?: boolean;
+  /** If true, the final diagram embeds its design, so that the report opens in the editor. */
+  readonly embedDesign?: boolean | undefined;
 }
 
 /** Uses the interview date as the report date so that a recording always produces the same report. */
@@ -62,6 +64,7 @@ export function buildInterviewReport({
   comparison,
   logos,
   hidesRatings,
+  embedDesign = false,
 }: ReportRequest): ReportDocument {
   const { question, startedAt, people, events } = recording;
   const round = roundOf(events);
@@ -91,6 +94,8 @@ export function buildInterviewReport({
     );
   };
   const final = analyze(endMs);
+  const finalImage = render(endMs, "Final design");
+  const finalSvg = embedDesign ? embedInSvg(finalImage.svg, printOutgoingDesign(designAt(endMs))) : finalImage.svg;
   return {
     title,
     writtenOn,
@@ -104,7 +109,7 @@ export function buildInterviewReport({
       ...text(final === null ? "" : describeResizing(final, final.design.nodes.keys())),
       ...text(final === null ? "" : describeAssumptions(final)),
       ...text(describeRequirementChanges(round)),
-      { type: "pictures", items: [render(endMs, "Final design")] },
+      { type: "pictures", items: [{ ...finalImage, svg: finalSvg }] },
       ...titled(2, "Reference design", comparison === null ? [] : referenceBlocks(comparison, logos)),
       ...ownScopeBlocks(designAt(endMs)),
       ...referenceScopeBlocks(question),
@@ -137,7 +142,6 @@ function describeAssumptions({ design, sketch }: AnalyzedDesign): string {
 
 const svgOptions = { theme: "page", withSource: false, isExpanded: true } as const;
 
-/** The image doesn't embed its design, so that dropping the report on the editor opens the candidate's design. */
 function referenceBlocks(comparison: ReferenceComparison, logos: Logos | undefined): Blocks {
   const design = { ...comparison.reference, annotations: new Map() };
   const image = {
@@ -190,7 +194,7 @@ function designHistoryBlocks(
 
 type RenderDiagram = (atMs: number, name: string, effects?: readonly ScenarioEffect[]) => ReportDiagram;
 
-/** Renders a design with its metrics, if it has any. The image embeds `source`, so that it reopens as it was drawn. */
+/** Renders a design with its metrics, if it has any. */
 function renderDesignImage(
   source: Design,
   analyzed: AnalyzedDesign | null,
@@ -205,5 +209,5 @@ function renderDesignImage(
       : buildReportDiagram({ design, catalog, report, logos }, name);
   // Don't reuse the design report's SVG: it links nodes to a table that this report doesn't have.
   const svg = renderSvg(design, catalog, report, { ...svgOptions, logos, isSketch: report === null });
-  return { ...content, svg: embedInSvg(svg, printOutgoingDesign(source)) };
+  return { ...content, svg };
 }

@@ -38,6 +38,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const { recording, analysis, failure, hidesRatings } = useStore(review.store);
   const [name, setName] = useState(candidateName(recording));
   const [includesPrivate, setIncludesPrivate] = useState(false);
+  const [embedDesign, setEmbedDesign] = useState(false);
   const [isExporting, setExporting] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const people = recording.people.map((person) =>
@@ -65,6 +66,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         comparison,
         logos,
         hidesRatings,
+        embedDesign,
       });
       if (!report.ok) throw new Error(report.problem);
       await exporter(report.value, title);
@@ -102,6 +104,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
                 ? `Includes the results, next steps, ${reference}the conversation, and the design after each phase.`
                 : (failure ?? "Evaluating the design…")}
           </p>
+          <SwitchField label="Include editable design" checked={embedDesign} onChange={setEmbedDesign} />
           {Object.entries(reportExporters).map(([label, exporter]) => (
             <Button key={label} disabled={!isAnalyzed} onClick={() => void exportReport(exporter)}>
               {label}
