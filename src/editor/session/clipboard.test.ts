@@ -66,6 +66,14 @@ describe("pasting", () => {
     expect(state().notice?.text).toMatch(/but not its requirements\.$/);
     expect(state().design.scenarios).toEqual(shop.scenarios);
   });
+
+  it("reports the views and proposals that it skipped", () => {
+    const { session, state } = openSession(designWith("a"));
+    const views = [{ id: "data", name: "Data", members: ["api"] }];
+    const proposals = [{ id: "cache", name: "Cache", change: {} }];
+    session.paste(JSON.stringify({ ...JSON.parse(printDesignFile(shop)), views, proposals }));
+    expect(state().notice?.text).toMatch(/but not its requirements, views, and proposals\.$/);
+  });
 });
 
 describe("undo labels", () => {

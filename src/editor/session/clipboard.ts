@@ -308,11 +308,13 @@ function withSourceIn(target: Design, annotation: Annotation, origin: Design | u
 }
 
 /** Lists the content that pasting a design file into another design leaves out. */
-function listOmittedContent({ requirements, prices, decisions }: Design): readonly string[] {
+function listOmittedContent({ requirements, prices, decisions, views, proposals }: Design): readonly string[] {
   return [
     ...(hasKeys(requirements) ? ["requirements"] : []),
     ...(prices === undefined ? [] : ["prices"]),
     ...(decisions.size > 0 ? ["decisions"] : []),
+    ...(views.size > 0 ? ["views"] : []),
+    ...(proposals.size > 0 ? ["proposals"] : []),
   ];
 }
 
