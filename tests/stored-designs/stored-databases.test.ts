@@ -83,7 +83,7 @@ describe("frozen database dumps from every schema version", () => {
     expect([...design.images.values()]).toEqual([testJpeg("img1")]);
     expect(design.annotations.get("i1")).toMatchObject({ image: "img1", text: "Where links are followed" });
     expect(expectStored(await storage.loadSnapshot(open.id, 2)).images).toEqual(design.images);
-    const { steps } = parseEditingState(expectStored(await storage.loadEditingState(open.id)));
+    const { steps } = parseEditingState(expectStored(await storage.loadEditingState(open.id)), design);
     expect(steps.done.map(({ change }) => change.images?.records)).toEqual([[{ id: "img2", before: testPng("img2") }]]);
     connection.close();
   });

@@ -22,6 +22,7 @@ import { collectEditingImages, parseEditingState, serializeEditingState } from "
 import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
 import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
+import { listProposalRemovals } from "./proposal-removals.ts";
 import { proposalState } from "./proposal-state.ts";
 import { pruneWhatIfEffects } from "./prune-what-if-effects.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
@@ -36,11 +37,11 @@ export function createSession(options: SessionOptions): Session {
   const { clock, engine, maxLoad = loadRange.max } = options;
   const listeners = new Set<ChangeListener>();
   const lockListeners = new Set<() => void>();
-  const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
   const mutedTopics = new Set<NoticeTopic>();
   let noticeCount = 0;
 
   const initialDesign = withCurrentProducts(options.design);
+  const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null, initialDesign);
   const store = createStore<SessionState>(() => ({
     designId: options.designId,
     ...proposalState(initialDesign),
@@ -51,6 +52,7 @@ export function createSession(options: SessionOptions): Session {
     ...historyState(restoredEditing.steps),
     drafts: restoredEditing.drafts,
     removedItems: restoredEditing.removedItems ?? noRemovedItems,
+    proposalRemovals: restoredEditing.proposalRemovals ?? [],
     selectedNodes: new Set(),
     selectedEdges: new Set(),
     tool: "select",
@@ -93,9 +95,11 @@ export function createSession(options: SessionOptions): Session {
           clock,
           current: () => ({ ...getState(), design: getState().stored }),
           extras() {
-            const { drafts } = getState();
-            const state = { steps: edits.steps(), drafts, removedItems: edits.storedRemovedItems() };
-            const editing = serializeEditingState(state);
+            const { drafts, stored } = getState();
+            const removedItems = edits.storedRemovedItems();
+            const proposalRemovals = listProposalRemovals(getState());
+            const state = { steps: edits.steps(), drafts, removedItems, proposalRemovals };
+            const editing = serializeEditingState(state, stored);
             return editing === null ? {} : { editing, images: collectEditingImages(state) };
           },
           getFieldEdit() {
@@ -120,11 +124,11 @@ export function createSession(options: SessionOptions): Session {
           },
           onReloaded(design, editing) {
             const { proposalId } = getState();
-            // The removed items that were saved belong to the current design.
+            // Opening the proposal again resumes its saved removed items.
             edits.openProposal(null);
             change(withCurrentProducts(design), "load");
-            const { drafts, removedItems = getState().removedItems } = parseEditingState(editing);
-            setState({ drafts, removedItems });
+            const { steps: _steps, ...saved } = parseEditingState(editing, getState().stored);
+            setState(saved);
             edits.openProposal(proposalId);
           },
         });

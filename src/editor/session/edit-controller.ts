@@ -8,15 +8,17 @@ import { describeLostChanges } from "#src/analysis/proposals/describe-lost-chang
 import { changesVendor } from "#src/core/component-api/prices/vendors.ts";
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#src/core/design/change.ts";
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
-import type { Command, Design, Problem } from "#src/core/design/document.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { trackRemovedItems } from "#src/core/design/removed/track-removed-items.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { describeProblem, type EditProblem } from "./edit-problem.ts";
 import { inferEdit } from "./infer-edit.ts";
 import type { Clock } from "./ports.ts";
+import { listProposalRemovals, resumeRemovedItems } from "./proposal-removals.ts";
 import { type ProposalState, proposalState, storeOpenDesign } from "./proposal-state.ts";
 import { pruneWhatIfEffects } from "./prune-what-if-effects.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
@@ -63,12 +65,6 @@ export interface EditController
   storedRemovedItems(): RemovedItems;
 }
 
-type EditProblem = Pick<Problem, "message"> & Partial<Problem>;
-
-function describeProblem({ message, expected }: EditProblem): string {
-  return expected ? `${message} Expected ${expected}.` : message;
-}
-
 /** Applies all changes to the design: user commands, which can be undone, and loaded or remote changes. */
 export function createEditController(options: EditControllerOptions): EditController {
   const { store, clock, kinds, isValidDesign, checkEditable, notify, onChange, onInvalidate } = options;
@@ -107,6 +103,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     setState((state) => ({
       ...next,
       ...viewState(state, next.design, nextSelection),
+      proposalRemovals: listProposalRemovals(state, next.stored),
       whatIfEffects: pruneWhatIfEffects(next.design, state.whatIfEffects),
       // The results of the design that was open would pass for this one's.
       ...(isSwitch && { headline: null, firstLimit: null, report: null }),
@@ -145,18 +142,22 @@ export function createEditController(options: EditControllerOptions): EditContro
     removedFromCurrent = trackRemoved(storedRemovedItems(), previous.stored, difference);
     let next = proposalState(stored, nextSelection.proposalId);
     let shownChange = difference;
-    let removedItems = next.proposalId === null ? removedFromCurrent : noRemovedItems;
+    let removedItems: RemovedItems;
     if (next.proposalId !== null && next.proposalId === previous.proposalId) {
       shownChange = diffDesigns(previous.design, next.design);
       // Unchanged records keep their identity, so that their cards don't render again.
       next = { ...next, design: applyChange(previous.design, shownChange) };
       removedItems = trackRemoved(previous.removedItems, previous.design, shownChange);
-    }
+    } else removedItems = removedItemsOnOpening(next);
     show(next, shownChange, nextSelection, savedState(source, removedItems));
     onChange(difference, source, isUndo);
     const closed = previous.stored.proposals.get(previous.proposalId ?? "");
     if (source !== "user" && closed !== undefined && next.proposalId === null)
       notify("info", `"${closed.name}" was accepted or deleted elsewhere. This is the current design.`);
+  }
+
+  function removedItemsOnOpening(next: ProposalState): RemovedItems {
+    return next.proposalId === null ? removedFromCurrent : resumeRemovedItems(getState().proposalRemovals, next, kinds);
   }
 
   function trackRemoved(removed: RemovedItems, before: Design, change: Change, reusesIds = false): RemovedItems {
@@ -173,7 +174,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     const next = proposalState(getState().stored, id);
     if (next.proposalId === getState().proposalId) return;
     removedFromCurrent = storedRemovedItems();
-    show(next, {}, selection(), { removedItems: next.proposalId === null ? removedFromCurrent : noRemovedItems });
+    show(next, {}, selection(), { removedItems: removedItemsOnOpening(next) });
   }
 
   function runOnStored<Args>(label: string, command: Command<Args>, args: Args): string | null {

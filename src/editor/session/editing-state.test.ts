@@ -62,7 +62,7 @@ test("malformed editing state is ignored without an error", async () => {
   session.undo();
   await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
-      expect(parseEditingState(text)).toEqual(emptyEditingState);
+      expect(parseEditingState(text, designWith())).toEqual(emptyEditingState);
     }),
     { seed: 7, numRuns: 300 },
   );
@@ -70,7 +70,7 @@ test("malformed editing state is ignored without an error", async () => {
   await fc.assert(
     fc.property(values, values, values, values, (drafts, done, label, change) => {
       const text = JSON.stringify({ version: 1, design: 1, drafts, done, undone: [[label, change, [], []]] });
-      const { steps } = parseEditingState(text);
+      const { steps } = parseEditingState(text, designWith());
       const opened = openSession(designWith("a"), undefined, text);
       const { design } = opened.state();
       for (let step = 0; step <= steps.undone.length; step += 1) opened.session.redo();
@@ -89,7 +89,7 @@ test("the saved history is limited to the latest 100 steps and a maximum size", 
   const { session, storage } = openSession(designWith("a"));
   for (let step = 0; step < 130; step += 1) session.run(`Step ${step}`, renameNode, { id: "a", name: `n${step}` });
   await session.flush();
-  const { steps } = parseEditingState(storage.editing);
+  const { steps } = parseEditingState(storage.editing, designWith());
   expect([steps.done.length, steps.done[0]?.label, steps.done.at(-1)?.label]).toEqual([100, "Step 30", "Step 129"]);
   const selectionBefore = { nodes: new Set<string>(), edges: new Set<string>() };
   const large = (size: number) => ({
@@ -99,9 +99,12 @@ test("the saved history is limited to the latest 100 steps and a maximum size", 
     atMs: 0,
     selectionBefore,
   });
-  const text = serializeEditingState({
-    steps: { done: [large(10), large(900_000), large(600_000)], undone: [] },
-    drafts: new Map(),
-  });
-  expect(parseEditingState(text).steps.done.map(({ label }) => label.length)).toEqual([600_000]);
+  const text = serializeEditingState(
+    {
+      steps: { done: [large(10), large(900_000), large(600_000)], undone: [] },
+      drafts: new Map(),
+    },
+    designWith(),
+  );
+  expect(parseEditingState(text, designWith()).steps.done.map(({ label }) => label.length)).toEqual([600_000]);
 });

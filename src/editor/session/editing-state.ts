@@ -1,9 +1,12 @@
-import type { Change } from "#src/core/design/change.ts";
+import { type Change, diffDesigns } from "#src/core/design/change.ts";
 import { currentVersion } from "#src/core/design/design-schema.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { readRemovedItems } from "#src/core/design/removed/read-removed-items.ts";
-import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { readProposalRemovals, readRemovedItems } from "#src/core/design/removed/read-removed-items.ts";
+import { noRemovedItems, type ProposalRemovals, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
+import { keepFitting } from "#src/core/design/removed/removed-proposals.ts";
+import { maxRemovedLength } from "#src/core/design/removed/track-removed-items.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
@@ -13,6 +16,7 @@ interface EditingState {
   readonly steps: UndoStacks;
   readonly drafts: ReadonlyMap<string, FieldDraft>;
   readonly removedItems?: RemovedItems;
+  readonly proposalRemovals?: readonly ProposalRemovals[];
 }
 
 export const emptyEditingState: EditingState = { steps: { done: [], undone: [] }, drafts: new Map() };
@@ -28,7 +32,8 @@ const maxLength = 1_000_000;
  * Serializes the state within the size limit, preferring the newest undo steps, then redo steps. Returns null if there
  * is nothing to save.
  */
-export function serializeEditingState({ steps, drafts, removedItems = noRemovedItems }: EditingState): string | null {
+export function serializeEditingState(state: EditingState, saved: Design): string | null {
+  const { steps, drafts, removedItems = noRemovedItems, proposalRemovals = [] } = state;
   const draftText = JSON.stringify([...drafts].slice(-maxDrafts));
   let remainingLength = maxLength - draftText.length;
   if (remainingLength < 0) return null;
@@ -46,25 +51,41 @@ export function serializeEditingState({ steps, drafts, removedItems = noRemovedI
   };
   const done = takeNewest(steps.done);
   const undone = takeNewest(steps.undone);
-  if (done.length + undone.length + drafts.size === 0 && removedItems === noRemovedItems) return null;
-  const removed = serializeRemovedItems(removedItems);
+  const removedFromCurrent = serializeRemovedItems(removedItems);
+  const spareLength = maxRemovedLength - removedFromCurrent.length;
+  const removed = removedFromCurrent + serializeProposalRemovals(proposalRemovals, saved, spareLength);
+  if (done.length + undone.length + drafts.size === 0 && removed === "") return null;
   return `{"version":${version},"design":${currentVersion},"drafts":${draftText},"done":[${done}],"undone":[${undone}]${removed}}`;
 }
 
 /** Removed items have their own size limit. */
 const serializeRemovedItems = memoize((removed: RemovedItems): string => {
   if (removed === noRemovedItems) return "";
-  const images = removed.images?.map(toImageRef);
-  return `,"removed":${JSON.stringify({ ...removed, images })}`;
+  return `,"removed":${JSON.stringify(withRemovedImageRefs(removed))}`;
 });
 
+function serializeProposalRemovals(removals: readonly ProposalRemovals[], saved: Design, maxLength: number): string {
+  const entries = removals.map(({ proposalId, removedItems, stored }) => ({
+    proposalId,
+    removedItems: withRemovedImageRefs(removedItems),
+    rewind: withImageRefs(diffDesigns(saved, stored)),
+  }));
+  const fitting = keepFitting(entries, maxLength);
+  return fitting.length === 0 ? "" : `,"proposalRemovals":${JSON.stringify(fitting)}`;
+}
+
+function withRemovedImageRefs(removed: RemovedItems): RemovedItems {
+  return removed.images === undefined ? removed : { ...removed, images: removed.images.map(toImageRef) };
+}
+
 const serializeStep = memoize((step: UndoStep): string => {
-  const { label, change, selectionBefore, selectionAfter } = step;
+  const { label, change, selectionBefore, selectionAfter, proposedEdit } = step;
   return JSON.stringify([
     label,
     withImageRefs(change),
     serializeSelection(selectionBefore),
     serializeSelection(selectionAfter),
+    ...(proposedEdit === undefined ? [] : [withImageRefs(proposedEdit)]),
   ]);
 });
 
@@ -80,10 +101,14 @@ function withImageRefs(change: Change): Change {
 }
 
 /** Returns the data of the images that the undo and redo steps add or remove, and that removed items show. */
-export function collectEditingImages({ steps, removedItems }: EditingState): ImageDataByRef {
+export function collectEditingImages({ steps, removedItems, proposalRemovals = [] }: EditingState): ImageDataByRef {
   const records = [...steps.done, ...steps.undone].flatMap(({ change }) => change.images?.records ?? []);
   const inSteps = records.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
-  return imageDataByRef([...inSteps, ...(removedItems?.images ?? [])]);
+  const inProposals = proposalRemovals.flatMap((entry) => [
+    ...(entry.removedItems.images ?? []),
+    ...entry.stored.images.values(),
+  ]);
+  return imageDataByRef([...inSteps, ...(removedItems?.images ?? []), ...inProposals]);
 }
 
 function serializeSelection(selection: Selection | undefined): readonly unknown[] {
@@ -94,15 +119,17 @@ function serializeSelection(selection: Selection | undefined): readonly unknown[
 }
 
 /** Parses serialized editing state. Returns an empty state if the text is invalid or has another version. */
-export function parseEditingState(text: string | null): EditingState {
+export function parseEditingState(text: string | null, saved: Design): EditingState {
   if (text === null) return emptyEditingState;
   try {
     const value: unknown = JSON.parse(text);
     if (!isPlainRecord(value) || value["version"] !== version || value["design"] !== currentVersion)
       return emptyEditingState;
     const removedItems = readRemovedItems(value["removed"]);
+    const proposalRemovals = readProposalRemovals(value["proposalRemovals"], saved);
     return {
       ...(removedItems && { removedItems }),
+      ...(proposalRemovals && { proposalRemovals }),
       steps: { done: expectArray(value["done"]).map(parseStep), undone: expectArray(value["undone"]).map(parseStep) },
       drafts: new Map(expectArray(value["drafts"]).map(parseDraft)),
     };
@@ -112,12 +139,13 @@ export function parseEditingState(text: string | null): EditingState {
 }
 
 function parseStep(value: unknown): UndoStep {
-  const [label, change, before, after] = expectArray(value);
+  const [label, change, before, after, proposedEdit] = expectArray(value);
   if (!isPlainRecord(change)) throw new TypeError("The undo step has no change");
   return {
     label: expectString(label),
-    // This cast is unchecked. The resulting design is validated when the step is applied (`UndoStep.isFromStorage`).
+    // The casts are unchecked. The resulting design is validated when the step is applied (`UndoStep.isFromStorage`).
     change: change as Change,
+    ...(isPlainRecord(proposedEdit) && { proposedEdit: proposedEdit as Change }),
     mergeKey: null,
     atMs: 0,
     isFromStorage: true,

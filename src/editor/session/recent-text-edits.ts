@@ -8,7 +8,9 @@ import type { UndoStep } from "./undo-history.ts";
 /** Each one is copied to the text worker with every edit. */
 const maxEdits = 20;
 
-const isUsable = memoize((step: UndoStep): boolean => !step.isFromStorage || isValidChange(step.change));
+const editOf = (step: UndoStep): Change => step.proposedEdit ?? step.change;
+
+const isUsable = memoize((step: UndoStep): boolean => !step.isFromStorage || isValidChange(editOf(step)));
 
 /** Lists the latest text edits first. An edit of the model elsewhere ends the list, because it outdates their guesses. */
 export function recentTextEdits(steps: readonly UndoStep[], proposalId: string | null): readonly Change[] {
@@ -16,7 +18,7 @@ export function recentTextEdits(steps: readonly UndoStep[], proposalId: string |
   for (const step of steps.toReversed()) {
     if (edits.length === maxEdits || !isUsable(step)) break;
     if ((step.selectionBefore.proposalId ?? null) !== proposalId) break;
-    const { text, nodes, edges, journeys } = step.proposedEdit ?? step.change;
+    const { text, nodes, edges, journeys } = editOf(step);
     const modelChange = definedFields({ nodes, edges, journeys });
     if (text !== undefined) edits.push(modelChange);
     else if (changeScopeOf(modelChange) === "metrics") break;

@@ -6,7 +6,7 @@ import type { FirstLimit } from "#src/analysis/metrics/first-limit.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import type { RemovedItems } from "#src/core/design/removed/removed-items.ts";
+import type { ProposalRemovals, RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
@@ -144,6 +144,8 @@ export interface SessionState extends BackgroundAnalysisStates {
   readonly drafts: ReadonlyMap<string, FieldDraft>;
   /** Saved with the drafts, so that a line of text that returns restores its items. */
   readonly removedItems: RemovedItems;
+  /** The removed items of closed proposals. `listProposalRemovals` adds those of the open one. */
+  readonly proposalRemovals: readonly ProposalRemovals[];
   readonly selectedNodes: ReadonlySet<string>;
   readonly selectedEdges: ReadonlySet<string>;
   readonly tool: Tool;

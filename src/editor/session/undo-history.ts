@@ -15,7 +15,7 @@ export interface UndoStep {
   readonly label: string;
   /** The change to the stored design. */
   readonly change: Change;
-  /** The edit as it changed the open proposal's design. It's never saved. */
+  /** The edit as it changed the open proposal's design. */
   readonly proposedEdit?: Change;
   /** Later edits with a matching key merge into this step. Null if the step accepts no more edits. */
   readonly mergeKey: MergeKey | null;

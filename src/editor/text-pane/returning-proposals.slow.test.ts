@@ -213,7 +213,7 @@ describe("removed proposals", () => {
     const saved = JSON.parse(storage.editing ?? "");
     const { proposals, ...removed } = saved.removed;
     expect(proposals).toHaveLength(1);
-    const { removedItems } = parseEditingState(JSON.stringify({ ...saved, removed }));
+    const { removedItems } = parseEditingState(JSON.stringify({ ...saved, removed }), shop);
     expect(removedItems?.items).toContainEqual({ table: "nodes", id: "users" });
   });
 

@@ -36,6 +36,14 @@ export interface RemovedItems {
   readonly images?: readonly DesignImage[];
 }
 
+/** The items that left a proposal while it was open. */
+export interface ProposalRemovals {
+  readonly proposalId: string;
+  readonly removedItems: RemovedItems;
+  /** The stored design when the proposal was last open. */
+  readonly stored: Design;
+}
+
 export const noRemovedItems: RemovedItems = { items: [], restoration: {} };
 
 /** Returns the design as if nothing had been removed. A field that was edited since keeps its new value. */

@@ -58,14 +58,14 @@ function isReplaced(before: Proposal, after: Proposal): boolean {
   return before.name !== after.name && !sameJson(before.change, after.change);
 }
 
-/** Keeps the latest proposals that fit in `maxLength` characters of JSON. */
-export function keepFitting(removed: readonly Proposal[], maxLength: number): readonly Proposal[] {
-  const kept: Proposal[] = [];
+/** Keeps the latest entries that fit in `maxLength` characters of JSON. */
+export function keepFitting<Entry>(removed: readonly Entry[], maxLength: number): readonly Entry[] {
+  const kept: Entry[] = [];
   let length = 0;
-  for (const proposal of removed) {
-    const nextLength = length + JSON.stringify(proposal).length + 1;
+  for (const entry of removed) {
+    const nextLength = length + JSON.stringify(entry).length + 1;
     if (nextLength > maxLength) continue;
-    kept.push(proposal);
+    kept.push(entry);
     length = nextLength;
   }
   return kept;
