@@ -260,6 +260,7 @@ const readable: readonly Files[] = [
   { "shop.drawio": drawio },
   { "shop.excalidraw": JSON.stringify(excalidraw, null, 2) },
   { "shop.mmd": `flowchart LR\n  api -->|"${label}"| db["${name}"]\n  api --> admin["${note}"]\n` },
+  { "link.mmd": 'flowchart LR\n  api --> db["app:hunter1@tcp(db)"]\n  click api "https://hunter2@git.example/api"\n' },
   {
     "login.mmd": `sequenceDiagram\n  Browser->>API: ${label}\n  API->>DB: ${name}\n  API->>Auth: Authorization: Bearer hunter4\n  Note over API: ${note}\n`,
   },
