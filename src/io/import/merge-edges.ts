@@ -8,12 +8,11 @@ import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { definedFields, keyBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
 import type { Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";
 import { userRoutedEdgeIds } from "./merge-routes.ts";
 import type { Link } from "./orient-connections.ts";
-import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
+import { factsOf, hasUserValues, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 import type { IsOwn } from "./source-files.ts";
 import { withStyle } from "./with-style.ts";
 
@@ -84,7 +83,7 @@ export function mergeEdges(
     // The user moved or copied this connection, or kept a component at its end that the source no longer has.
     const isUsers = [source, target].some((end) => design.nodes.get(end)?.imported === undefined);
     if (isUsers || builtKeys.has(parseOrigin(edge)?.key ?? "")) return [];
-    const isEdited = routedIds.has(id) || edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
+    const isEdited = routedIds.has(id) || hasUserValues(edge);
     const reason = `No longer in the source${isEdited ? ", but you changed it" : ""}`;
     if (rows.remove({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason }, !isEdited)) return [id];
     if (rows.lostInputs.length === 0) edges.set(id, omit(edge, "imported"));

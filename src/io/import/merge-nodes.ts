@@ -5,14 +5,13 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ancestorsOf, journeySources } from "#src/core/design/queries.ts";
 import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import { type BuiltNode, fitDescription, type Layer } from "./build-nodes.ts";
 import { indexNeighbors } from "./find-islands.ts";
 import { maskOf } from "./mask-import-history.ts";
 import { mergeFacts } from "./merge-facts.ts";
 import { userRoutedEdgeIds } from "./merge-routes.ts";
-import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
+import { factsOf, hasUserValues, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 import { findAbsent, type IsOwn } from "./source-files.ts";
 import { withStyle } from "./with-style.ts";
 
@@ -36,6 +35,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     const context = {
       ...(linked.length > 0 && { linked }),
       ...(page && { page }),
+      ...(node.reason && { rationale: maskOf(node.reason) }),
       ...(key === listingKey && { missing }),
     };
     const provenance = (facts = factsOf(node)) => ({ from: node.from ?? "", imported: { ...facts, ...context } });
@@ -93,21 +93,19 @@ function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, la
   const builtIds = new Set([...built.values()].map(({ node }) => node.id));
   const leftOutIds = new Set(idsOf([...matches.values()]));
   const routedIds = userRoutedEdgeIds(design);
-  const usedIds = new Set([
-    ...[...design.edges.values()].flatMap(({ id, from, source, target }) =>
-      from === undefined || routedIds.has(id) ? [source, target] : [],
-    ),
-    ...journeySources(design),
-  ]);
+  const userEdges = [...design.edges.values()].filter(
+    (edge) => edge.from === undefined || routedIds.has(edge.id) || hasUserValues(edge),
+  );
+  const usedIds = new Set([...userEdges.flatMap(({ source, target }) => [source, target]), ...journeySources(design)]);
   const nodes = new Map(design.nodes);
   const ids: string[] = [];
   for (const node of design.nodes.values()) {
     // A copy of an imported component has the same key as the original.
     if (!isOwn(node) || builtIds.has(node.id) || built.has(parseOrigin(node)?.key ?? "")) continue;
-    const { id, name = id, locked, monthlyCost, failureAnswers, ranges, measurements, traits } = node;
+    const { id, name = id, locked, monthlyCost, failureAnswers, measurements, traits } = node;
     const hasAdditions =
-      usedIds.has(id) || (locked ?? monthlyCost ?? failureAnswers ?? ranges ?? measurements ?? traits) !== undefined;
-    const isEdited = !leftOutIds.has(id) && (hasAdditions || !sameJson(factsOf(node), importedFactsOf(node)));
+      usedIds.has(id) || (locked ?? monthlyCost ?? failureAnswers ?? measurements ?? traits) !== undefined;
+    const isEdited = !leftOutIds.has(id) && (hasAdditions || hasUserValues(node) || hasUserRationale(node));
     const gone = leftOutIds.has(id) ? "Left out of this import" : "No longer in the source";
     const reason = isEdited ? `${gone}, but you changed it` : gone;
     if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason }, !isEdited)) ids.push(id);
@@ -118,4 +116,9 @@ function removeMissing(design: Design, built: ReadonlyMap<string, BuiltNode>, la
     if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason }, false)) ids.push(id);
   }
   return valueOrNull(removeItems({ ...design, nodes }, { ids, children: "lift" })) ?? design;
+}
+
+/** A source's description also becomes the rationale, and `imported` has its checksum. */
+function hasUserRationale({ reason, imported }: DesignNode): boolean {
+  return reason !== undefined && maskOf(reason) !== imported?.["rationale"];
 }

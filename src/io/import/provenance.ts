@@ -2,6 +2,7 @@ import type { DesignEdge, DesignNode, JsonValue, Provenance, Settings } from "#s
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { definedFields, hasKeys } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { SourceLocation } from "./imported-graph.ts";
 
 type Item = DesignNode | DesignEdge;
@@ -38,8 +39,13 @@ export function factsOf(item: Item): Settings {
 
 /** Returns the facts as the source last set them. */
 export function importedFactsOf({ imported = {} }: Provenance): Settings {
-  const { linked: _, page: __, missing: ___, ...facts } = imported;
+  const { linked: _, page: __, missing: ___, rationale: ____, ...facts } = imported;
   return facts;
+}
+
+/** Returns true if an item has a value that its source didn't give it. */
+export function hasUserValues(item: Item): boolean {
+  return item.ranges !== undefined || !sameJson(factsOf(item), importedFactsOf(item));
 }
 
 /**

@@ -4,6 +4,7 @@ import { chooseMachine } from "#src/analysis/editing/deployment-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { publicAccess } from "./evidence.ts";
@@ -66,6 +67,27 @@ test("keeps a removed component that the user changed, with its connection", () 
   const edited = edit(imported, "cache", { settings: { hitRatio: 0.5 } });
   const { design } = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, edited);
   expect(listEdges(design)).toContain("api > cache");
+});
+
+test("keeps a removed component that has the user's rationale", () => {
+  const edited = edit(imported, "cache", { reason: "Absorbs the sale" });
+  const { design } = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, edited);
+  expect(design.nodes.get("cache")?.reason).toBe("Absorbs the sale");
+});
+
+test("removes a component whose rationale came from the source", () => {
+  const described = graphOf({ api: api(2), db: {}, cache: { description: "Sessions" } }, "api > db", "api > cache");
+  const original = importGraph(described).design;
+  expect(original.nodes.get("cache")?.reason).toBe("Sessions");
+  const { design } = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, original);
+  expect(design.nodes.has("cache")).toBe(false);
+});
+
+test("keeps a removed component whose connection the user changed", () => {
+  const settings = { timeoutMs: 50 };
+  const edges = mapValues(imported.edges, (edge) => (edge.target === "cache" ? { ...edge, settings } : edge));
+  const { design } = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, { ...imported, edges });
+  expect(design.edges.get("api-to-cache")?.settings).toMatchObject(settings);
 });
 
 test("follows a renamed file, and leaves another source's components alone", () => {
