@@ -36,6 +36,6 @@ export async function convert(
     for (const omission of await listOmissions(design, extension)) printToStderr(`${input}: ${omission}`);
     return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
   });
-  if (extension === ".json" && typeof content === "string") writeDesign(input, output, content, force);
+  if (extension === ".json" && typeof content === "string") writeDesign(flags.update ?? input, output, content, force);
   else writeOutput(output, content, force);
 }

@@ -33,6 +33,14 @@ test("convert imports a file with the .env next to it, and updates the design fr
   );
 });
 
+test("convert keeps the comments of a design file that it updates in place", async () => {
+  const out = join(folder, "commented.plimsoll.json");
+  await runInProcess(["convert", before, out, "--rate", "100"]);
+  writeFileSync(out, readFileSync(out, "utf8").replace('"id": "api",', "$& // owned by checkout"));
+  await runInProcess(["convert", after, out, "--update", out, "--force"]);
+  expect(readFileSync(out, "utf8")).toMatch(/"api", \/\/ owned by checkout.*: 0\.1\b/s);
+});
+
 test("compare fails if a lower CPU limit overloads the design", () => {
   const { status, stdout } = runCli(["compare", before, after, "--rate", "100", "--check"]);
   expect(stdout).toMatch(/can't handle 100.*It reaches 50\s.*api: CPU limit 2 → 0\.1.*New risk/s);
