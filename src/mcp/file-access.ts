@@ -1,4 +1,5 @@
 import {
+  chmodSync,
   closeSync,
   constants,
   fstatSync,
@@ -185,7 +186,14 @@ export function writeWithBackup(
       write(file.path, bytes, mayReplace);
     });
   const backup = check().exists ? findBackups(target, folder).next : undefined;
-  if (backup !== undefined) writeTo(pathWithin(folder, target.argument, backup), readRegularFile(target), false);
+  if (backup !== undefined) {
+    const copy = pathWithin(folder, target.argument, backup);
+    writeTo(copy, readRegularFile(target), false);
+    accessPath(copy, "written", () => chmodSync(copy.path, statSync(target.path).mode));
+    // Backups have what the user has since deleted, so `git add` must skip them.
+    const ignoreFile = pathWithin(folder, target.argument, join(dirname(backup), ".gitignore"));
+    if (!pathExists(ignoreFile.path)) writeTo(ignoreFile, "*\n", false);
+  }
   // Check again, because another process can write during the backup.
   writeTo(target, content, check().exists);
   return backup === undefined ? { lines: [] } : { backup, lines: [`Backup of the previous version: ${backup}`] };

@@ -1,9 +1,11 @@
+import { execFileSync } from "node:child_process";
 import {
   existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
@@ -316,6 +318,16 @@ test("concurrent edits all apply, and every overwritten version has a backup", a
   expect(read(before)).toBe(original);
   expect(await callTool("compare_designs", { file, before })).toContain("2 → 8");
   expect(await callTool("compare_designs", { file })).not.toContain("2 → 8");
+});
+
+test("a backup is as private as its file, and Git ignores it", async () => {
+  const repository = join(folder, "repository");
+  execFileSync("git", ["init", "--quiet", repository]);
+  writeFileSync(join(repository, "shop.line.txt"), design, { mode: 0o600 });
+  for (const text of ["api x3", "api x4"]) await callTool("edit_design", { file: "repository/shop.line.txt", text });
+  const untracked = execFileSync("git", ["ls-files", "--others", "--exclude-standard"], { cwd: repository });
+  expect(String(untracked)).toBe("shop.line.txt\n");
+  expect(statSync(join(repository, ".plimsoll-backups/2-shop.line.txt")).mode & 0o777).toBe(0o600);
 });
 
 test("edit_design accepts the answers that analyze_design lists", async () => {
