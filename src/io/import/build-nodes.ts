@@ -5,7 +5,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { parseWebLink } from "#src/core/design/text/parse-link.ts";
+import { checkWebLink } from "#src/core/design/text/parse-link.ts";
 import { addTo, definedFields, keyBy, maxOf } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
@@ -147,9 +147,10 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
   const cardStyle = appearance?.isIcon && hasIcon && !isGroup ? ("icon" as const) : undefined;
   warnIfShortened(component.name, "labelLength", layer.rows);
   warnIfShortened(description, "textFieldLength", layer.rows);
-  const link = parseWebLink(component.link);
-  if (component.link && link === undefined)
-    layer.rows.warnTruncated("Links that don't start with http:// or https:// were left out.");
+  const checkedLink = checkWebLink(component.link ?? "");
+  const link = checkedLink.ok ? checkedLink.value : undefined;
+  if (component.link && !checkedLink.ok)
+    layer.rows.warnTruncated(`Invalid links were left out. Expected ${checkedLink.problem}.`);
   const node = fitDescription({
     id,
     kind,

@@ -5,7 +5,7 @@ import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { edgeNumberSettings } from "../ranges.ts";
 import { requirementFields } from "../requirements.ts";
-import { linkRule, parseLink } from "../text/parse-link.ts";
+import { checkLink } from "../text/parse-link.ts";
 import { normalizeImages, warnAboutMissingImages } from "./normalize-images.ts";
 import { type Path, quote } from "./validation-error.ts";
 import { type InputWarning, WarningList } from "./warning-list.ts";
@@ -130,9 +130,9 @@ export function normalizeDesign(
   function normalizeLink(record: UnknownRecord, path: Path): UnknownRecord {
     if (!Object.hasOwn(record, "link")) return record;
     const { link: text, ...unlinked } = record;
-    const link = typeof text === "string" ? parseLink(text) : undefined;
-    if (link !== undefined) return link === text ? record : { ...record, link };
-    warnings.add([...path, "link"], `Removed an invalid link. Expected ${linkRule}.`);
+    const link = checkLink(typeof text === "string" ? text : "");
+    if (link.ok) return link.value === text ? record : { ...record, link: link.value };
+    warnings.add([...path, "link"], `Removed an invalid link. Expected ${link.problem}.`);
     return unlinked;
   }
 

@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { setLink } from "#src/core/design/commands/set-link.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { canvasItem } from "#src/core/design/queries.ts";
-import { linkToView, parseWebLink } from "#src/core/design/text/parse-link.ts";
+import { checkWebLink, linkToView, parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { useDesign, useDiagram, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette, type PaletteCommand, type PaletteGroup } from "#src/editor/widgets/command-palette.tsx";
@@ -37,9 +37,10 @@ export function LinkPicker({ id, onClose }: LinkPickerProps): ReactElement {
   }
 
   function urlCommand(text: string): PaletteCommand {
-    const url = parseWebLink(withoutScheme.test(text) ? `https://${text}` : text);
-    const disabledReason = url === undefined ? "Enter a URL that starts with https:// or http://." : undefined;
-    return { id: "url", label: url ?? text, icon: <ArrowUpRight />, disabledReason, onRun: () => save(url ?? text) };
+    const checked = checkWebLink(withoutScheme.test(text) ? `https://${text}` : text);
+    const url = checked.ok ? checked.value : text;
+    const disabledReason = checked.ok ? undefined : `Enter ${checked.problem}.`;
+    return { id: "url", label: url, icon: <ArrowUpRight />, disabledReason, onRun: () => save(url) };
   }
 
   function find(text: string): readonly PaletteGroup[] {
