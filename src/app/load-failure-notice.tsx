@@ -1,7 +1,8 @@
 import { useEffect, useState } from "react";
-import { isLoadError, loadFailureEvent } from "#src/core/util/load-error.ts";
+import { isLoadError, loadFailureEvent, reconnectEvent } from "#src/core/util/load-error.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { onResolved, startTimer } from "#src/editor/widgets/schedule.ts";
 import styles from "./application.module.css";
 import { unsavedInterviews } from "./interview/unsaved-interviews.ts";
 import { saveOpenDesigns } from "./services.ts";
@@ -10,7 +11,7 @@ const messages = {
   updated: { title: "Plimsoll was updated", text: "Reload to use all features. Your edits are saved first." },
   unreachable: {
     title: "Can't reach the Plimsoll server",
-    text: "You can keep editing, but some features can't load. Start the server or reconnect, then reload.",
+    text: "You can keep editing, but some features can't load. Start the server or reconnect.",
   },
   unknown: { title: "A Plimsoll file didn't load", text: "Reload to use all features. Your edits are saved first." },
 } as const;
@@ -18,6 +19,7 @@ const messages = {
 type Cause = keyof typeof messages;
 
 const probeTimeoutMs = 5000;
+const probeIntervalMs = 3000;
 
 /** Every build has a different entry script name, so the served page shows whether this tab is out of date. */
 async function findCause(): Promise<Cause> {
@@ -31,14 +33,30 @@ async function findCause(): Promise<Cause> {
   }
 }
 
+/** Polls until the server responds, because no event says that it has restarted. Returns a function that stops it. */
+function watchForServer(onResponse: (cause: Cause) => void): () => void {
+  let stop = startTimer(probe, probeIntervalMs);
+  function probe(): void {
+    stop = onResolved(findCause(), (cause) => {
+      if (cause === "unreachable") stop = startTimer(probe, probeIntervalMs);
+      else onResponse(cause);
+    });
+  }
+  return () => stop();
+}
+
 /** Explains why a script, style sheet, or worker failed to load, and offers a reload. The screen stays usable. */
 export function LoadFailureNotice() {
   const [cause, setCause] = useState<Cause | null>(null);
   const [blocker, setBlocker] = useState<string | null>(null);
+  const [isDismissed, setDismissed] = useState(false);
   useEffect(() => {
     const listening = new AbortController();
     const { signal } = listening;
-    const show = () => void findCause().then(setCause);
+    async function show(): Promise<void> {
+      setCause(await findCause());
+      setDismissed(false);
+    }
     window.addEventListener(loadFailureEvent, show, { signal });
     // Vite fires this for every dynamic import that fails, even if the caller handles the error.
     window.addEventListener("vite:preloadError", ({ payload }) => isLoadError(payload) && show(), { signal });
@@ -47,7 +65,17 @@ export function LoadFailureNotice() {
     });
     return () => listening.abort();
   }, []);
-  if (cause === null) return null;
+  useEffect(() => {
+    if (cause !== "unreachable") return;
+    return watchForServer((current) => {
+      setBlocker(null);
+      if (current === "updated") return setCause(current);
+      // A feature whose file is still missing reports that again when it's used.
+      setCause(null);
+      dispatchEvent(new Event(reconnectEvent));
+    });
+  }, [cause]);
+  if (cause === null || isDismissed) return null;
 
   async function reload(): Promise<void> {
     setBlocker(null);
@@ -61,7 +89,7 @@ export function LoadFailureNotice() {
   }
 
   function dismiss(): void {
-    setCause(null);
+    setDismissed(true);
     setBlocker(null);
   }
 

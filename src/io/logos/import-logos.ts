@@ -17,12 +17,13 @@ const loaded = new Map<string, Logo>();
 /** The icons that have been downloaded so far. */
 export const loadedLogos: Logos = loaded;
 
-/** Downloads an icon's file once. If that fails, the icon stays missing, and components show their type's glyph. */
+/** Downloads an icon's file once. If that fails, components show their type's glyph, and the next call tries again. */
 export async function importIcon(id: string): Promise<void> {
   const shard = shardsById.get(id);
   if (shard === undefined) return;
   await getOrCreate(downloads, shard, async () => {
     const module = await shardLoaders[shard]?.().catch(() => undefined);
+    if (module === undefined) downloads.delete(shard);
     for (const [key, logo] of toLogos(module?.default ?? [], shard * shardSize)) loaded.set(key, logo);
   });
 }

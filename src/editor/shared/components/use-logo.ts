@@ -4,6 +4,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isImageRef } from "#src/core/design/file/image-refs.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { addListener, callAll } from "#src/core/util/listeners.ts";
+import { reconnectEvent } from "#src/core/util/load-error.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { EditorContext } from "#src/editor/ui-store/use-session.ts";
 import {
@@ -34,6 +35,14 @@ function loadIconModule(): Promise<IconModule | null> {
     () => null,
   );
   return loading;
+}
+
+/** Makes every icon on screen request its file again, if it's still missing. */
+function retryDownloads(): void {
+  if (icons === null) loading = null;
+  requestedIds.clear();
+  if (showLogos.isOn()) void loadIconModule();
+  callAll(listeners);
 }
 
 /** Downloads the icons of some designs. Resolves to undefined if logos are off. */
@@ -72,6 +81,8 @@ function subscribe(listener: () => void): () => void {
     listener();
   };
   refresh();
+  // Adding the same listener again has no effect.
+  window.addEventListener(reconnectEvent, retryDownloads);
   const stops = [addListener(listeners, listener), showLogos.subscribe(refresh)];
   return () => callAll(stops);
 }
