@@ -29,6 +29,7 @@ interface Rendered {
   readonly summary: string;
   readonly image?: { readonly svg: string; readonly alt: string; readonly links: readonly LinkIcon[] };
   readonly hasGroups?: boolean;
+  readonly hasFailed?: boolean;
 }
 
 const analyze = createBackgroundAnalyzer({ nowMs: () => Date.now() });
@@ -52,17 +53,27 @@ function showDesign(stored: Design, data: string): void {
   const openView = (viewId: string | null): void => void show({ viewId });
   const backButton = createButton("Back", () => openView(firstViewId));
   const expandButton = createButton("Expand groups", () => void show({ isExpanded: !shown.isExpanded }));
+  const retryButton = createButton("Retry", retry);
   const proposalButtons = addSwitcher(stored, (id) => void show({ proposalId: id }));
 
-  async function show(choice: Partial<Shown>): Promise<void> {
+  function retry(): void {
+    retryButton.remove();
+    document.querySelector("a")?.focus();
+    showSummary("Computing…");
+    void show({}, true);
+  }
+
+  async function show(choice: Partial<Shown>, isRetry = false): Promise<void> {
     const requested = { ...shown, ...choice };
     shown = requested;
     for (const [id, button] of proposalButtons) button.ariaPressed = String(id === requested.proposalId);
     expandButton.textContent = requested.isExpanded ? "Collapse groups" : "Expand groups";
-    const { summary, image, hasGroups } = await render(stored, data, requested);
+    const { summary, image, hasGroups, hasFailed } = await render(stored, data, requested, isRetry);
     if (shown !== requested) return;
     showImage(image, openView);
     showSummary(summary);
+    if (hasFailed) document.querySelector("p")?.after(retryButton);
+    else retryButton.remove();
     if (!hasGroups) expandButton.remove();
     else if (!expandButton.isConnected) document.querySelector("a")?.before(expandButton);
     if (requested.viewId === firstViewId) backButton.remove();
@@ -76,16 +87,18 @@ function showDesign(stored: Design, data: string): void {
   void show({});
 }
 
-async function render(stored: Design, data: string, shown: Shown): Promise<Rendered> {
+async function render(stored: Design, data: string, shown: Shown, isRetry: boolean): Promise<Rendered> {
   const { proposalId, viewId, isExpanded } = shown;
   const { design, changes, caption } = proposalImage(stored, proposalId, catalog);
   const name = joinNonEmpty([designName(stored), caption], ". ");
   const diagram = diagramOf(design, design.views.get(viewId ?? ""));
   const isSketch = isSketchLink(data, design);
-  const [report, logos] = await Promise.all([
-    isSketch ? null : analyze(design, linkedLoad(data)),
+  const [response, logos] = await Promise.all([
+    isSketch ? null : analyze(design, linkedLoad(data), isRetry),
     showsLogos() ? importLogos(design) : undefined,
   ]);
+  if (response?.type === "failure") return { summary: `${name}. ${response.message}`, hasFailed: true };
+  const report = response !== null && "report" in response ? response.report : null;
   if (report === null && !isSketch) return { summary: `${name} can't be analyzed in its current state.` };
   const marked = { changes, source: stored };
   const options = { theme: "page", logos, isExpanded, isSketch, withSource: true, ...marked } as const;

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { snoozeMs } from "#src/editor/session/backup-reminder.ts";
 import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
@@ -74,8 +75,13 @@ export async function addDesign(design: Design): Promise<string> {
   return id;
 }
 
-/** Analyzes unopened designs for the home page. */
-export const analyze = createBackgroundAnalyzer(clock);
+const analyzeInBackground = createBackgroundAnalyzer(clock);
+
+/** Analyzes an unopened design for the home page. Resolves to null if it can't be analyzed. */
+export async function analyze(design: Design, load?: number): Promise<AnalysisReport | null> {
+  const response = await analyzeInBackground(design, load);
+  return "report" in response ? response.report : null;
+}
 
 /** Saves a new design and opens it. */
 export async function openAsNew(design: Design, overlay?: DesignOverlay): Promise<void> {

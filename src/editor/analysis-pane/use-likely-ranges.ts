@@ -64,7 +64,7 @@ const emptyTexts: Readonly<Record<RankedInputs["status"], string>> = {
   pending: computing,
   outdated: computing,
   current: "No uncertain input has much effect on these results.",
-  failed: "Couldn't compute likely ranges. Edit the design to try again.",
+  failed: "Couldn't compute likely ranges",
 };
 
 function statusOf(state: SessionState): RankedInputs["status"] {

@@ -365,9 +365,10 @@ describe("analysis", () => {
     expect(state().load).toBe(0.1);
   });
 
-  test("validation problems clear the report, but an engine failure keeps it", () => {
+  test("validation problems clear the report, but a failure after a finished report keeps it", () => {
     const { engine, state } = openSession(designWith());
-    engine.report(1);
+    const report = { maxLoad: 1, load: 1, nodes: [], loadLimit: null, breakingLoads: [] } as never;
+    engine.listener({ type: "details", revision: 1, load: 1, report, pending: 0 });
     engine.listener({ type: "failure", revision: 1, load: 1, message: "stopped" });
     expect(state()).toMatchObject({ analysisFailure: "stopped", report: { maxLoad: 1 } });
     const problem = { code: "bad-value", path: "$", message: "No.", expected: "yes" } as const;

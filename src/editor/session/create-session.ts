@@ -62,6 +62,7 @@ export function createSession(options: SessionOptions): Session {
     report: null,
     nodeMetrics: new Map(),
     reportRevision: -1,
+    reportWhatIfEffects: [],
     pendingRiskChecks: 0,
     isRefining: false,
     curve: null,
@@ -312,13 +313,14 @@ export function createSession(options: SessionOptions): Session {
       if (!Number.isFinite(load)) return;
       const next = clamp(load, loadRange.min, maxLoad);
       if (next === getState().load) return;
-      setState({ load: next });
+      setState({ load: next, analysisFailure: null });
       backgroundAnalyses.stop("backing");
       backgroundAnalyses.stop("likely");
       analysis.loadChanged();
     },
     subscribeToTail: analysis.subscribeToTail,
     subscribeToCurve: analysis.subscribeToCurve,
+    retryAnalysis: analysis.retryAnalysis,
     showPage: (page) => setState({ requestedPage: { page } }),
     setMetricsVisibility: unlessRedacted((metricsVisibility) => setState({ metricsVisibility })),
     setRedaction(redaction, sizedDesign = null) {
@@ -343,6 +345,7 @@ export function createSession(options: SessionOptions): Session {
     },
     startBackgroundAnalysis: backgroundAnalyses.start,
     stopBackgroundAnalysis: backgroundAnalyses.stop,
+    retryBackgroundAnalysis: backgroundAnalyses.retry,
     simulate: unlessRedacted(simulations.start),
     controlSimulation: simulations.send,
     stopSimulation: simulations.stop,

@@ -160,6 +160,8 @@ export interface SessionState extends BackgroundAnalysisStates {
   readonly nodeMetrics: ReadonlyMap<string, NodeCanvasMetrics>;
   /** The model revision of the report. If it's behind `modelRevision`, the analysis is still running. */
   readonly reportRevision: number;
+  /** The what-if effects of the report. They can change without a new revision. */
+  readonly reportWhatIfEffects: readonly ScenarioEffect[];
   /** The number of rule checks that are still running for this report, or `unchecked`. */
   readonly pendingRiskChecks: number;
   readonly isRefining: boolean;
@@ -167,7 +169,7 @@ export interface SessionState extends BackgroundAnalysisStates {
   readonly lastChange: { readonly before: EvaluatedState; readonly after: EvaluatedState } | null;
   readonly curve: readonly LoadCurvePoint[] | null;
   readonly analysisProblems: readonly Problem[];
-  /** Set if the analysis engine crashed. The UI keeps showing the last valid metrics. */
+  /** Set if the latest analysis failed or timed out. Only the metrics that it finished remain. */
   readonly analysisFailure: string | null;
   /** True until the design, load, and what-if effects have stopped changing. Background analyses wait for that. */
   readonly isEditing: boolean;
@@ -266,6 +268,8 @@ export interface Session {
   subscribeToTail(journey: string): () => void;
   /** Computes the load curve until the returned function is called. Large designs have no curve otherwise. */
   subscribeToCurve(): () => void;
+  /** Runs a failed analysis again. */
+  retryAnalysis(): void;
   showPage(page: PanePage): void;
   setMetricsVisibility(choice: MetricsVisibility): void;
   setRedaction(redaction: SessionState["redaction"], sizedDesign?: Design | null): void;
@@ -277,6 +281,8 @@ export interface Session {
   /** Starts a background analysis, replacing any running analysis of the same type. Changing the design cancels it. */
   startBackgroundAnalysis(query: BackgroundAnalysisQuery): void;
   stopBackgroundAnalysis(type: BackgroundAnalysisType): void;
+  /** Runs a failed background analysis again. */
+  retryBackgroundAnalysis(type: BackgroundAnalysisType): void;
   /**
    * Starts a simulation of the current design, replacing any running simulation. Changing the design doesn't stop it.
    */

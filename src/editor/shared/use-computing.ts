@@ -1,12 +1,11 @@
 import { useCallback, useRef, useSyncExternalStore } from "react";
+import { isReportOutdated } from "#src/editor/session/analysis-status.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 const indicatorDelayMs = 150;
 
-const isReportStale = (state: SessionState): boolean =>
-  state.analysisFailure === null &&
-  (state.reportRevision !== state.modelRevision || (state.report !== null && state.report.load !== state.load));
+const isReportStale = (state: SessionState): boolean => state.analysisFailure === null && isReportOutdated(state);
 
 /** True if the displayed metrics have been stale for more than 150 ms. A faster analysis causes no extra render. */
 export function useComputing(): boolean {

@@ -1,5 +1,6 @@
 import { X, Zap } from "lucide-react";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
+import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -12,7 +13,6 @@ import styles from "./what-if-status.module.css";
 export function SessionBanners() {
   const session = useSessionCommands();
   const saveState = useSession((state) => state.saveState);
-  const analysisFailure = useSession((state) => state.analysisFailure);
 
   const exportButton = (
     <Button size="small" onClick={() => void downloadDesignFile(session, session.getStored())}>
@@ -60,11 +60,7 @@ export function SessionBanners() {
           {saveState.message}
         </Banner>
       )}
-      {analysisFailure !== null && (
-        <Banner tone="near" title="Metrics are out of date">
-          {analysisFailure}
-        </Banner>
-      )}
+      <AnalysisFailureBanner />
     </>
   );
 }

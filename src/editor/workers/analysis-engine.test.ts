@@ -59,6 +59,26 @@ test("an analysis that times out is reported, and a load change restarts it", ()
   expect(workers[1]?.messages).toMatchObject([{ type: "analyse", revision: 1, load: 2 }]);
 });
 
+test("a retry after a timeout gets twice the time", () => {
+  const { responses, engine } = setUp();
+  engine.analyze(request(1));
+  vi.advanceTimersByTime(30_000);
+  engine.analyze({ ...request(1), isRetry: true });
+  vi.advanceTimersByTime(59_000);
+  expect(responses).toMatchObject([{ message: "The analysis timed out after 30 seconds." }]);
+  vi.advanceTimersByTime(1000);
+  expect(responses.at(-1)).toMatchObject({ message: "The analysis timed out after 60 seconds." });
+});
+
+test("a retry replaces a worker that reported a failure", () => {
+  const { workers, engine } = setUp();
+  engine.analyze(request(1));
+  workers[0]?.respond({ type: "failure", serial: 1, load: 1, message: "Failed to fetch a module" });
+  engine.analyze({ ...request(1), isRetry: true });
+  expect(workers[0]?.isTerminated).toBe(true);
+  expect(workers[1]?.messages).toMatchObject([{ type: "analyse", revision: 1 }]);
+});
+
 test("stages of an earlier request are dropped, even if it has the same revision", () => {
   const { workers, responses, engine } = setUp();
   engine.analyze(request(5));

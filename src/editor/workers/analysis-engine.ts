@@ -14,7 +14,7 @@ import { createWorkerClient, type WorkerLike } from "./client/worker-client.ts";
 /** If the worker has been busy for longer than this when a new design arrives, it's restarted. */
 const maxBusyMs = 2000;
 /** The timeout for the headline, and again for the details. */
-const timeoutMs = 30_000;
+const firstTimeoutMs = 30_000;
 const minLoadIntervalMs = 1000 / 60;
 
 /**
@@ -31,7 +31,9 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
   let busySinceMs: number | null = null;
   let timeout: ReturnType<typeof setTimeout> | undefined;
   let loadTimer: ReturnType<typeof setTimeout> | undefined;
+  let timeoutMs = firstTimeoutMs;
   let hasCrashed = false;
+  let hasTimedOut = false;
   let isDisposed = false;
 
   function send(type: AnalysisMessage["type"]): void {
@@ -58,7 +60,8 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
     clearTimeout(timeout);
     timeout = setTimeout(() => {
       client.stop();
-      fail(`The analysis timed out after ${timeoutMs / 1000} seconds. Edit or simplify the design to retry.`);
+      hasTimedOut = true;
+      fail(`The analysis timed out after ${timeoutMs / 1000} seconds.`);
     }, timeoutMs);
   }
 
@@ -100,10 +103,14 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
   }
 
   return {
-    analyze(request) {
+    analyze({ isRetry = false, ...request }) {
       latest = { ...request, design: withoutImages(request.design), serial: (latest?.serial ?? 0) + 1 };
       hasCrashed = false;
-      if (busySinceMs !== null && clock.nowMs() - busySinceMs > maxBusyMs) {
+      if (isRetry && hasTimedOut) timeoutMs *= 2;
+      hasTimedOut = false;
+      const isStuck = busySinceMs !== null && clock.nowMs() - busySinceMs > maxBusyMs;
+      // A worker never downloads a script again after it failed to.
+      if (isStuck || isRetry) {
         client.stop();
         markIdle();
       }

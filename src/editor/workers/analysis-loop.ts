@@ -67,7 +67,7 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
       if (signal.aborted) return;
       // The next request can't continue a computation that threw.
       latest.stages = null;
-      send({ type: "failure", message: errorMessageOf(error) });
+      send({ type: "failure", message: `The analysis failed: ${errorMessageOf(error)}` });
     }
   };
 }

@@ -31,13 +31,15 @@ interface EditorOptions {
   /** The background analyses that the test needs. The others stay pending, because they would block this thread. */
   readonly analyses?: readonly BackgroundAnalysisType[];
   readonly children?: ReactNode;
+  readonly startWorker?: typeof startInProcessWorker;
 }
 
-async function startSession(design: Design, analyses: readonly BackgroundAnalysisType[]): Promise<Session> {
+async function startSession(design: Design, options: EditorOptions): Promise<Session> {
+  const { analyses = [], startWorker = startInProcessWorker } = options;
   const { storage } = openTestStorage(kindDirectory, new IDBFactory(), IDBKeyRange);
   const { id, savedAtMs } = expectStored(await storage.create(design));
-  const engine = createAnalysisEngine(startInProcessWorker, baseOptions.clock);
-  const background = createBackgroundAnalysisEngine(startInProcessWorker);
+  const engine = createAnalysisEngine(startWorker, baseOptions.clock);
+  const background = createBackgroundAnalysisEngine(startWorker);
   const session = createSession({
     ...baseOptions,
     designId: id,
@@ -79,9 +81,9 @@ function failOnConsoleErrors(): void {
  * Renders the editor's bars, analysis pane, inspector, and `children` on a real session and engine, until the test
  * ends. The canvas needs a browser, so the returned functions select its items and read their metrics.
  */
-export async function renderEditor(design: Design, { analyses = [], children }: EditorOptions = {}) {
+export async function renderEditor(design: Design, options: EditorOptions = {}) {
   failOnConsoleErrors();
-  const session = await startSession(design, analyses);
+  const session = await startSession(design, options);
   const actions = createActionRegistry(actionsWithEscapeFallback(session, () => closeSettings(session)));
   render(
     <ToastProvider>
@@ -99,7 +101,7 @@ export async function renderEditor(design: Design, { analyses = [], children }: 
           people={null}
           onHome={() => expect.unreachable("Test navigation in a browser")}
         />
-        {children}
+        {options.children}
       </EditorProvider>
     </ToastProvider>,
   );

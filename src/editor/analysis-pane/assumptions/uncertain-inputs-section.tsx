@@ -8,6 +8,7 @@ import { nodeNames } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { BackgroundFailure } from "#src/editor/shared/background-failure.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { PaneSection } from "../pane-section.tsx";
@@ -25,6 +26,8 @@ export function UncertainInputsSection({ design, inputs, status, emptyText }: As
     <PaneSection id="defaults" {...(inputs.length > 0 && { count: inputs.length, aside: "Largest effect first" })}>
       {status === "pending" ? (
         <Skeleton lines={3} />
+      ) : status === "failed" ? (
+        <BackgroundFailure type="likely" title={emptyText} />
       ) : rows.length === 0 ? (
         <PaneNote>{emptyText}</PaneNote>
       ) : (

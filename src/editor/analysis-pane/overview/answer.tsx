@@ -88,12 +88,16 @@ function useLeadSentence(): LeadSentence {
   const design = useDesign();
   const headline = useHeadline();
   const reason = useSession(describeMissingReport);
+  const hasFailed = useSession((state) => state.analysisFailure !== null);
   const [lastLimit, setLastLimit] = useState<LeadSentence | null>(null);
   if (headline === null) return { ...plain(`${reason}.`), ...describeUnread(design) };
   const sentence = leadSentence(design, headline);
   // The first limit arrives late. Keep the last one, so that an edit doesn't blank it and announce it again.
   const isHealthy = sentence.tone === "plain" && peakRateOf(headline) > 0;
-  if (isHealthy && isLimitPending(headline)) return lastLimit ? { ...lastLimit, title: sentence.title } : sentence;
+  if (isHealthy && isLimitPending(headline)) {
+    if (hasFailed) return { ...sentence, detail: "The first limit wasn't computed." };
+    return lastLimit ? { ...lastLimit, title: sentence.title } : sentence;
+  }
   const limit = isHealthy ? sentence : null;
   if (limit?.detail !== lastLimit?.detail || limit?.capacity?.text !== lastLimit?.capacity?.text) setLastLimit(limit);
   return sentence;

@@ -50,6 +50,7 @@ function useTiles(likely: LikelyRanges | null): Tiles {
   const headline = useComparedCost(useHeadline());
   const reason = useSession(describeMissingReport);
   const journeyId = useSelectedRow();
+  const hasFailed = useSession((state) => state.analysisFailure !== null);
   const live = useUi(playbackSlice, (state) => state.live);
   const tiles = useMemo(
     () =>
@@ -62,9 +63,11 @@ function useTiles(likely: LikelyRanges | null): Tiles {
   );
   // Max throughput arrives shortly after the rest of the report. Keep its last value, so that edits don't blank it.
   const [throughput, setThroughput] = useState(tiles.throughput);
-  const isStale = headline !== null && isLimitPending(headline) && throughput.metric !== undefined;
+  const isPending = headline !== null && isLimitPending(headline);
+  const isStale = isPending && !hasFailed && throughput.metric !== undefined;
   if (!isStale && throughput !== tiles.throughput) setThroughput(tiles.throughput);
   if (headline !== null && live !== null)
     return { ...tiles, ...liveTiles(design, headline, journeyId && journeyIdOf(journeyId), live) };
+  if (isPending && hasFailed) return { ...ranged, throughput: emptyTiles(reason).throughput };
   return isStale ? { ...ranged, throughput } : ranged;
 }

@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
+import { RetryButton } from "#src/editor/shared/retry-button.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -12,7 +13,7 @@ import { useQuestions } from "./use-questions.ts";
 
 const emptyTitles = {
   unavailable: "Questions appear when the design has metrics.",
-  failed: "Couldn't find questions. Edit the design to try again.",
+  failed: "Couldn't find questions.",
   pending: "Checking for questions…",
   current: "No more questions",
 };
@@ -49,6 +50,11 @@ export function QuestionsSection(): ReactElement {
         >
           {isolateRtl(question?.question ?? (offersMore ? "Your answers are applied" : emptyTitle))}
         </h4>
+        {status === "failed" && (
+          <div className={styles["actions"]}>
+            <RetryButton onRetry={() => session.retryBackgroundAnalysis("questions")} />
+          </div>
+        )}
         {question === undefined && round !== newRound && (
           <div className={styles["actions"]}>
             <Button variant="primary" onClick={showOverview}>

@@ -16,6 +16,8 @@ interface PlanStatusProps {
   readonly onRestart: () => void;
 }
 
+const buttonLabels = { running: "Cancel", canceled: "Restart", failed: "Retry" };
+
 /** Shows a search's progress or outcome. One button cancels and restarts, so that it keeps the focus. */
 export function PlanStatus({
   status,
@@ -43,7 +45,7 @@ export function PlanStatus({
       </p>
       {status === "ready" ? null : (
         <Button size="small" onClick={isRunning ? onCancel : onRestart}>
-          {isRunning ? "Cancel" : "Restart"}
+          {buttonLabels[status]}
         </Button>
       )}
       {isRunning ? (

@@ -9,6 +9,7 @@ import { journeyPhrase } from "#src/core/design/names.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { BackgroundFailure } from "#src/editor/shared/background-failure.tsx";
 import { BlockView } from "#src/editor/shared/block-view.tsx";
 import { outageOf } from "#src/editor/shared/question-actions.ts";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
@@ -39,7 +40,7 @@ export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
   const [search, setSearch] = useState("");
   const design = useDesign();
   const hasJourneys = useSession((state) => (state.report?.journeys.length ?? 0) > 0);
-  const failure = useSession((state) => state.whatIf.failure);
+  const hasFailed = useSession((state) => state.whatIf.failure !== null);
   const { whatIf, isCurrent, isComplete } = useWhatIf();
   if (!hasJourneys) return <PaneNote>Outages are analyzed once the design has traffic.</PaneNote>;
   return (
@@ -56,9 +57,9 @@ export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
         <PaneNote>Zone outages aren't modeled. Choose a zone count to spread every component evenly.</PaneNote>
       )}
       <AnalysisProgress />
-      {failure === null ? null : <p className={styles["warning"]}>{failure}</p>}
+      <BackgroundFailure type="whatIf" title="Couldn't analyze outages" />
       {whatIf === null ? (
-        <PaneNote>Analyzing one outage at a time.</PaneNote>
+        !hasFailed && <PaneNote>Analyzing one outage at a time.</PaneNote>
       ) : (
         <div className={classNames(styles["group"], !isCurrent && styles["stale"])}>
           <OutageResults {...{ design, whatIf, search, onPick, isComplete }} />
@@ -70,9 +71,9 @@ export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
 
 function AnalysisProgress() {
   const session = useSessionCommands();
-  const { progress, result } = useSession((state) => state.whatIf);
+  const { progress, result, failure } = useSession((state) => state.whatIf);
   if (progress === null) {
-    if (result === null || result.isComplete) return null;
+    if (result === null || result.isComplete || failure !== null) return null;
     return (
       <div className={styles["progress"]}>
         <span>

@@ -13,6 +13,7 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import { useIsReadOnly, useLoad, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { BackgroundFailure } from "../background-failure.tsx";
 import { keepEdit } from "../comparison/keep-as-proposal.tsx";
 import { refitDiagram } from "../refit-diagram.ts";
 import { useBackgroundAnalysis } from "../use-background-analysis.ts";
@@ -29,7 +30,7 @@ export function FixList({ nodeId }: FixListProps) {
   const node = useSession(({ nodeMetrics }) => nodeId && ownerId(nodeMetrics.get(nodeId)?.blockedBy ?? nodeId));
   const subject = node === undefined ? ({ type: "fixes" } as const) : ({ type: "nodeFixes", node } as const);
   const fixes = useBackgroundAnalysis<typeof subject.type>({ ...subject, load, whatIfEffects });
-  const failure = useSession((state) => state[subject.type].failure);
+  const hasFailed = useSession((state) => state[subject.type].failure !== null);
   const [showsOthers, setShowsOthers] = useState(false);
   const list = useRef<HTMLUListElement>(null);
   // The other fixes appear before their link, so Tab would skip them.
@@ -40,12 +41,13 @@ export function FixList({ nodeId }: FixListProps) {
   const height = useRef<number>(undefined);
   const wasEmpty = useRef(false);
   if (fixes !== undefined) wasEmpty.current = fixes.length === 0;
+  if (hasFailed) return <BackgroundFailure type={subject.type} title="Couldn't check fixes" />;
   if (wasEmpty.current) return null;
   if (fixes === undefined) {
     return (
       <div className={styles["fixes"]} style={{ minHeight: height.current }}>
-        <p className={styles["pending"]} aria-busy={failure === null}>
-          {failure ?? "Checking fixes…"}
+        <p className={styles["pending"]} aria-busy>
+          Checking fixes…
         </p>
       </div>
     );

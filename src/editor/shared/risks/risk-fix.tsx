@@ -24,6 +24,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { KeepButton, keepEdit } from "../comparison/keep-as-proposal.tsx";
+import { RetryButton } from "../retry-button.tsx";
 import { simulate } from "../simulate.ts";
 import { LeadFixes } from "./lead-fixes.tsx";
 import styles from "./risk-card.module.css";
@@ -43,19 +44,27 @@ interface RiskFixProps {
 export function RiskFix({ risk, fix, onApplied, isCompact = false, children }: RiskFixProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
+  const { effect, failure: problem, isCurrent, retry } = useFixEffect(fix.edit);
   const preview = useMemo(() => {
     if (effect === null) return null;
     const changes = listMetricChanges(session.getDesign(), risk, effect);
     return { assessment: assessFix(risk, effect), changes: changes.filter(({ type }) => type !== "cost") };
   }, [session, risk, effect]);
-  if (preview?.assessment.outcome === "rejected" || problem !== null) {
+  if (problem !== null) {
+    if (isCompact) return null;
+    return (
+      <RiskAdvice risk={risk} note={`Couldn't check “${fix.title}”. ${problem}`}>
+        <RetryButton onRetry={retry} />
+        {children}
+      </RiskAdvice>
+    );
+  }
+  if (preview?.assessment.outcome === "rejected") {
     if (isCompact) return null;
     // Relieving one component can overload the next. Overview's fixes cover both.
-    if (isOverload(risk) && problem === null) return <RiskAdvice risk={risk}>{children}</RiskAdvice>;
-    const reason = preview?.assessment.outcome === "rejected" ? preview.assessment.explanation : problem;
+    if (isOverload(risk)) return <RiskAdvice risk={risk}>{children}</RiskAdvice>;
     return (
-      <RiskAdvice risk={risk} note={`“${fix.title}” isn't recommended. ${reason}`}>
+      <RiskAdvice risk={risk} note={`“${fix.title}” isn't recommended. ${preview.assessment.explanation}`}>
         {children}
       </RiskAdvice>
     );

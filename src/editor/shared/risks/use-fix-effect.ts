@@ -10,7 +10,12 @@ interface PreviewState {
   readonly effect: FixPreview | null;
   readonly failure: string | null;
   readonly isCurrent: boolean;
+  readonly retry: () => void;
 }
+
+type Outcome = Pick<PreviewState, "effect" | "failure"> & { readonly key?: string };
+
+const noOutcome: Outcome = { effect: null, failure: null };
 
 /**
  * Analyzes the effect of an edit while the caller is mounted. The session runs one such analysis at a time, so callers
@@ -19,10 +24,7 @@ interface PreviewState {
 export function useFixEffect(edit: DesignEdit): PreviewState {
   const session = useSessionCommands();
   const key = useSession((state) => JSON.stringify([edit, state.modelRevision, state.load, state.whatIfEffects]));
-  const [outcome, setOutcome] = useState<Omit<PreviewState, "isCurrent"> & { readonly key?: string }>({
-    effect: null,
-    failure: null,
-  });
+  const [outcome, setOutcome] = useState<Outcome>(noOutcome);
   const isCurrent = outcome.key === key;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the edit and the state that it applies to.
   useEffect(() => {
@@ -52,6 +54,6 @@ export function useFixEffect(edit: DesignEdit): PreviewState {
       phase = "done";
       if (wasRunning) session.stopBackgroundAnalysis("fix");
     };
-  }, [session, key]);
-  return { ...outcome, isCurrent };
+  }, [session, key, isCurrent]);
+  return { ...outcome, isCurrent, retry: () => setOutcome(noOutcome) };
 }

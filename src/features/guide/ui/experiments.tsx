@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
+import { BackgroundFailure } from "#src/editor/shared/background-failure.tsx";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useDesign, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
@@ -45,7 +46,7 @@ export function Experiments({ optimization, examples, fallback }: ExperimentsPro
   if (failure !== null)
     return (
       <>
-        <p>The experiment failed on this design. {failure}</p>
+        <BackgroundFailure type="trials" title="The experiment failed on this design" />
         {fallback}
       </>
     );
