@@ -12,7 +12,8 @@ import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { markdownOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { compareForReport } from "./compare-for-report.ts";
-import { sharedReportContext, waitForState } from "./report-context.ts";
+import { sharedReportContext } from "./report-context.ts";
+import { waitForState } from "./wait-for-state.ts";
 
 test("a report compares the shared proposals at the slider's load, whether or not one is open", async () => {
   const design = sketchFrom(

@@ -33,13 +33,14 @@ function stubClipboard(isAllowed = true) {
 
 test("every copy action starts its write during the click", async () => {
   const { write } = stubClipboard();
-  const { session } = openSession(emptyDesign());
+  const { session, engine, state } = openSession(emptyDesign());
   const copyActions = exportActions(session).filter(({ name }) => name.startsWith("Copy"));
   expect(copyActions).toHaveLength(6);
   for (const [index, { name, run }] of copyActions.entries()) {
     run();
     expect(write, name).toHaveBeenCalledTimes(index + 1);
   }
+  engine.listener({ type: "failure", revision: state().modelRevision, load: 1, message: "It stopped." });
   await Promise.allSettled(write.mock.results.map(({ value }) => value));
 });
 

@@ -1,7 +1,12 @@
 import { isLoadError } from "#src/core/util/load-error.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 
+export function isExportCanceled(error: unknown): boolean {
+  return error instanceof DOMException && error.name === "AbortError";
+}
+
 export function describeExportError(error: unknown): string {
+  if (isExportCanceled(error)) return "Export canceled.";
   if (isLoadError(error)) return "The exporter didn't load. Reload the page, then export again.";
   if (error instanceof DOMException && error.name === "NotAllowedError") {
     const cause = window.isSecureContext ? "the browser blocked clipboard access" : "the clipboard requires HTTPS";

@@ -1,12 +1,15 @@
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
-import { type Action, requireAnalysis, requireContent } from "#src/editor/session/actions.ts";
+import { type Action, requireContent } from "#src/editor/session/actions.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { type ShareTabId, selectedJourneySlice, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { copyDescription, copyForGitHub, copyPng, copySummary, copySvg, copyTables } from "./copy-exports.ts";
-import { describeExportError } from "./describe-export-error.ts";
+import { describeExportError, isExportCanceled } from "./describe-export-error.ts";
 import { type Exporters, loadExporters } from "./load-exporters.ts";
+import { requireReport } from "./require-report.ts";
+import { waitForShownMetrics } from "./wait-for-analysis.ts";
 
 /** Exports with the loaded modules, and returns a message for the user. */
 type Write = (exporters: Exporters) => string | Promise<string>;
@@ -18,11 +21,17 @@ export function exportActions(session: Session): readonly Action[] {
       const message = await pending;
       if (message !== "") session.notify("info", message);
     } catch (error) {
-      session.notify("problem", describeExportError(error));
+      session.notify(isExportCanceled(error) ? "info" : "problem", describeExportError(error));
     }
   }
 
-  const run = (write: Write): Promise<void> => showOutcome(loadExporters().then(write));
+  /** The user can edit during the wait, so the exporter reads the design only afterward. */
+  async function writeWhenAnalyzed(write: Write): Promise<string> {
+    const [exporters] = await Promise.all([loadExporters(), waitForShownMetrics(session)]);
+    return write(exporters);
+  }
+
+  const run = (write: Write): Promise<void> => showOutcome(writeWhenAnalyzed(write));
 
   const exportAction = (write: Write, action: Omit<Action, "group" | "run">): Action => ({
     ...action,
@@ -56,9 +65,7 @@ export function exportActions(session: Session): readonly Action[] {
     run: () =>
       void run((exporters) => {
         const sequence = exporters.selectedSequence(session);
-        return sequence === null
-          ? "The design has an error. Fix it to export the sequence."
-          : write(exporters, sequence);
+        return sequence === null ? exporters.invalidSequenceMessage : write(exporters, sequence);
       }),
   });
 
@@ -79,29 +86,31 @@ export function exportActions(session: Session): readonly Action[] {
       name: "Print or save as PDF",
       shortcuts: ["Ctrl+P"],
       keywords: ["export", "report", "paper"],
-      // Printing waits for the rest of the analysis, so it's available as soon as the tiles are.
-      disabledReason: (state) => (state.headline !== null && state.redaction === null ? null : requireAnalysis(state)),
+      disabledReason: requireReport,
     }),
-    exportAction((exporters) => exporters.printComparison(session), {
+    {
       id: "export-comparison",
       name: "Export comparison",
+      group: "design",
       keywords: ["proposals", "options", "PDF"],
       disabledReason: (state) => {
         if (state.stored.proposals.size === 0) return "Create a proposal first.";
-        return state.redaction === null ? null : requireAnalysis(state);
+        return state.redaction === null ? null : metricsHiddenMessage;
       },
-    }),
+      // A comparison analyzes each design itself.
+      run: () => void showOutcome(loadExporters().then((exporters) => exporters.printComparison(session))),
+    },
     copyAction(copyDescription, {
       id: "export-copy-words",
       name: "Copy description",
       keywords: ["export", "clipboard", "prompt"],
-      disabledReason: requireAnalysis,
+      disabledReason: requireReport,
     }),
     copyAction(copyTables, {
       id: "export-copy-tables",
       name: "Copy visible tables",
       keywords: ["export", "clipboard", "spreadsheet"],
-      disabledReason: requireAnalysis,
+      disabledReason: requireReport,
     }),
     {
       id: "export-file",
@@ -145,19 +154,19 @@ export function exportActions(session: Session): readonly Action[] {
       id: "export-page",
       name: "Export report as HTML",
       keywords: ["export", "document", "page"],
-      disabledReason: requireAnalysis,
+      disabledReason: requireReport,
     }),
     exportAction((exporters) => exporters.downloadMarkdownReport(session), {
       id: "export-report",
       name: "Export report as Markdown",
       keywords: ["export", "document"],
-      disabledReason: requireAnalysis,
+      disabledReason: requireReport,
     }),
     copyAction(copySummary, {
       id: "export-copy-summary",
       name: "Copy summary as Markdown",
       keywords: ["export", "clipboard", "review", "mermaid", "verdict"],
-      disabledReason: requireAnalysis,
+      disabledReason: requireReport,
     }),
     copyAction(copyForGitHub, {
       id: "export-copy-github",
@@ -184,6 +193,6 @@ export function exportActions(session: Session): readonly Action[] {
     sequenceAction("PNG", (exporters, sequence) =>
       exporters.downloadPng(session, 2, [exporters.openSubject(session, sequence)]),
     ),
-    sequenceAction("Mermaid", (exporters, sequence) => exporters.downloadMermaidSequence(session, sequence)),
+    sequenceAction("Mermaid", (exporters) => exporters.downloadMermaidSequence(session)),
   ];
 }

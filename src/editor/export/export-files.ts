@@ -34,11 +34,13 @@ import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { diagramName } from "#src/io/svg/view-labels.ts";
 import { zipFiles } from "#src/io/zip-files.ts";
+import { analyzedSubject } from "./analyzed-subject.ts";
 import { cropToSelection } from "./crop-to-selection.ts";
 import { exportFileName, openSequence } from "./export-sequence.ts";
 import { printImages } from "./print-images.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, waitForAnswers } from "./report-context.ts";
+import { invalidDesignMessage } from "./require-report.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
@@ -140,7 +142,7 @@ async function downloadImages(
 /** Returns the verdict and one line per component, for chats and LLM prompts. */
 export function prepareDescription(state: SessionState): ClipboardExport {
   const context = reportContextOf(state);
-  if (context === null) return { data: null, message: "" };
+  if (context === null) return { data: null, message: invalidDesignMessage };
   const lines = [`${designName(state.stored)}. ${verdictOf(context)}`, ...describeComponents(context)];
   return {
     data: { "text/plain": lines.join("\n") },
@@ -245,7 +247,8 @@ export function renderDiagramSvg(
   });
 }
 
-async function renderSession(session: Session, subject: ImageSubject): Promise<string> {
+async function renderSession(session: Session, requested: ImageSubject): Promise<string> {
+  const subject = await analyzedSubject(session, requested);
   const answers = subject.diagram.shown?.view.scenario ? await waitForAnswers(session) : undefined;
   await loadLogos(subject.diagram);
   const state = { ...session.getState(), stored: sharedDesign(session) };

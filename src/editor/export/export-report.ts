@@ -9,6 +9,7 @@ import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { showPrintPage } from "#src/editor/shared/print-preview.ts";
 import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { buildReport, buildSummary } from "#src/io/report/build-report.ts";
@@ -18,13 +19,10 @@ import { writeFragment, writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { compareForReport } from "./compare-for-report.ts";
 import type { ClipboardExport, ExportMessage } from "./export-files.ts";
-import {
-  listPendingAnalyses,
-  sharedReportContext,
-  startTopActions,
-  waitForReport,
-  waitForState,
-} from "./report-context.ts";
+import { listUnfinishedAnalyses, sharedReportContext, startTopActions, waitForReport } from "./report-context.ts";
+import { invalidDesignMessage } from "./require-report.ts";
+import { waitForAnalysis } from "./wait-for-analysis.ts";
+import { waitForState } from "./wait-for-state.ts";
 
 /** Maximum wait for a download's results. Any longer, and the download would appear to have failed. */
 const maxDownloadWaitMs = 12_000;
@@ -42,20 +40,24 @@ async function downloadReport(
   write: (document: ReportDocument) => string | Promise<string>,
 ): Promise<ExportMessage> {
   const { isFull } = preferences.getState().report;
-  const { document, pending } = await buildFinishedReport(session, isFull, maxDownloadWaitMs);
-  if (document === null) return "";
+  await waitForAnalysis(session);
+  const finished = buildFinishedReport(session, isFull, maxDownloadWaitMs);
+  const { document, pending } = await withExportProgress(session, finished);
+  if (document === null) return invalidDesignMessage;
   download(fileName(document.title, extension), await write(document), type);
   return pending.length === 0
     ? ""
-    : `The report omits results that are still being computed: ${joinWithAnd(pending)}. Export it again in a moment.`;
+    : `The report omits results that didn't finish: ${joinWithAnd(pending)}. Export it again to include them.`;
 }
 
 /** Returns page one of the report, with the diagram as a flowchart. */
 export async function prepareSummary(session: Session): Promise<ClipboardExport> {
   const initial = sharedReportContext(session, false);
-  if (initial === null) return { data: null, message: "" };
+  if (initial === null) return { data: null, message: invalidDesignMessage };
   startTopActions(session);
-  await waitForState(session, ({ backing }) => backing.progress === null);
+  const hasTopActions = waitForState(session, ({ backing }) => backing.progress === null);
+  await withExportProgress(session, hasTopActions);
+  await waitForAnalysis(session);
   const summary = buildSummary(sharedReportContext(session, false) ?? initial);
   return {
     data: { "text/plain": writeMarkdown(summary), "text/html": writeFragment(summary.blocks) },
@@ -63,15 +65,18 @@ export async function prepareSummary(session: Session): Promise<ClipboardExport>
   };
 }
 
-/** Shows the report immediately with the available results, and prints it after the remaining analyses finish. */
+/** Shows the report after the main analysis, and prints it after the slower ones. */
 export async function printReport(session: Session): Promise<ExportMessage> {
   const { isFull } = preferences.getState().report;
   await loadLogos(session.getDesign());
-  await waitForState(session, ({ reportRevision, modelRevision }) => reportRevision === modelRevision);
+  await waitForAnalysis(session);
   const context = sharedReportContext(session, isFull);
-  if (context === null) return "Can't create a report because this design can't be analyzed.";
+  if (context === null) return invalidDesignMessage;
   const first = buildReport(context, { isFull });
-  const finished = buildFinishedReport(session, isFull).then(({ document }) => document ?? first);
+  const finished = buildFinishedReport(session, isFull).then(
+    ({ document }) => document ?? first,
+    () => first,
+  );
   showPrintPage(first, finished, () => void printReport(session));
   return "";
 }
@@ -96,7 +101,7 @@ export async function printComparison(session: Session): Promise<ExportMessage> 
 
 const giveUpAfter = (ms: number): Promise<undefined> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** `pending` names the analyses that didn't finish within `maxWaitMs`. */
+/** `pending` names the analyses that failed or didn't finish within `maxWaitMs`. */
 async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?: number) {
   const design = session.getDesign();
   const port = measuredTargetsOf(design).length > 0 ? uiStore(session).get(calibrationPortSlice) : null;
@@ -106,9 +111,11 @@ async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?
     port?.compareAll(design),
     maxWaitMs === undefined ? comparing : Promise.race([comparing, giveUpAfter(maxWaitMs)]),
   ]);
+  // The design or the load can have changed in the meantime.
+  await waitForAnalysis(session);
   const context = sharedReportContext(session, isFull);
   return {
     document: context && buildReport({ ...context, measured, comparisons }, { isFull }),
-    pending: [...listPendingAnalyses(state, isFull), ...(comparisons === undefined ? ["proposals"] : [])],
+    pending: [...listUnfinishedAnalyses(state, isFull), ...(comparisons === undefined ? ["proposals"] : [])],
   };
 }

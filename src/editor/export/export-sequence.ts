@@ -13,6 +13,7 @@ import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { waitForShownMetrics } from "./wait-for-analysis.ts";
 
 /** Returns the selected journey's sequence, without latencies if they're hidden or outdated. */
 export function selectedSequence(session: Session): JourneySequence | null {
@@ -39,7 +40,12 @@ export function exportFileName(
   return fileName(joinNonEmpty([diagram.name, proposalName, subject], " "), extension);
 }
 
-export function downloadMermaidSequence(session: Session, sequence: JourneySequence): string {
+export const invalidSequenceMessage = "The design has an error. Fix it to export the sequence.";
+
+export async function downloadMermaidSequence(session: Session): Promise<string> {
+  await waitForShownMetrics(session);
+  const sequence = selectedSequence(session);
+  if (sequence === null) return invalidSequenceMessage;
   const text = writeMermaidSequence(session.getDesign(), sequence);
   const design = withDesignName(session.getDesign(), session.getStored());
   download(exportFileName(design, sequence, "mmd"), text, "application/octet-stream");

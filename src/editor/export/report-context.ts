@@ -6,16 +6,20 @@ import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/anal
 import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
 import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { analysisStatusOf } from "#src/editor/session/analysis-status.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
 import { includesProposalsSlice, sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { scalingBlockerSlice, scalingPlanSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 import { scalingOmission } from "#src/io/report/sections/scaling.ts";
+import { waitForState } from "./wait-for-state.ts";
 
 /**
  * Collects the report inputs, including likely ranges and failure analysis that match the current revision and load.
@@ -81,7 +85,9 @@ function startUnlessCurrent(session: Session, query: BackgroundAnalysisQuery): v
 
 export async function waitForAnswers(session: Session): Promise<SavedAnswers | undefined> {
   startUnlessCurrent(session, answersQuery(session.getState(), false));
-  const state = await waitForState(session, ({ answers }) => answers.progress === null);
+  const answered = waitForState(session, ({ answers }) => answers.progress === null);
+  const state = await withExportProgress(session, answered);
+  if (state.answers.failure !== null) throw new Error(state.answers.failure);
   return currentResult(state, answersQuery(state, false));
 }
 
@@ -104,26 +110,41 @@ export function startReportAnalyses(session: Session, isFull: boolean): () => vo
   return isFull ? session.subscribeToCurve() : () => {};
 }
 
-/** Names the slow analyses that the report is still waiting for. */
-export function listPendingAnalyses(state: SessionState, isFull: boolean): readonly string[] {
-  const isPending = {
-    "top actions": state.backing.progress !== null,
-    "latency chart": isFull && state.curve === null && state.report !== null && state.analysisFailure === null,
-    "scaling plan": state.scaling.progress !== null && needsScalingPlan(state, isFull),
-    "saved scenarios": state.answers.progress !== null,
-    "failure analysis": isFull && state.whatIf.progress !== null,
+type Run = Pick<SessionState["backing"], "progress" | "failure">;
+
+/** Returns the report's slow analyses by name. */
+function slowAnalysesOf(state: SessionState, isFull: boolean): Readonly<Record<string, Run>> {
+  const failure = state.analysisFailure;
+  const curve = { progress: failure === null ? { done: 0, total: null } : null, failure };
+  return {
+    "top actions": state.backing,
+    ...(isFull && state.curve === null && state.report !== null && { "latency chart": curve }),
+    ...(needsScalingPlan(state, isFull) && { "scaling plan": state.scaling }),
+    "saved scenarios": state.answers,
+    ...(isFull && { "failure analysis": state.whatIf }),
   };
-  return Object.entries(isPending).flatMap(([name, value]) => (value ? name : []));
+}
+
+/** Names the report's slow analyses that are running or have failed. */
+export function listUnfinishedAnalyses(state: SessionState, isFull: boolean): readonly string[] {
+  return Object.entries(slowAnalysesOf(state, isFull))
+    .filter(([, { progress, failure }]) => progress !== null || failure !== null)
+    .map(([name]) => name);
 }
 
 /** Returns true while any result in the report is still being computed. */
-export function isReportPending(state: SessionState, isFull: boolean): boolean {
-  return (
-    listPendingAnalyses(state, isFull).length > 0 ||
-    state.pendingRiskChecks > 0 ||
-    state.reportRevision !== state.modelRevision ||
-    state.report?.isMaxLoadWithinTargetsPending === true
-  );
+function isReportPending(state: SessionState, isFull: boolean): boolean {
+  const runs = Object.values(slowAnalysesOf(state, isFull));
+  return runs.some(({ progress }) => progress !== null) || analysisStatusOf(state) === "computing";
+}
+
+export function describeReportStatus(state: SessionState, isFull: boolean): string {
+  if (analysisStatusOf(state) === "failed") return "The report needs the analysis.";
+  if (isReportPending(state, isFull)) return "Some results are still being computed.";
+  const failed = listUnfinishedAnalyses(state, isFull);
+  return failed.length === 0
+    ? "The report is ready."
+    : `Couldn't compute: ${joinWithAnd(failed)}. An export tries again.`;
 }
 
 /** Resolves with the session state after all report results are ready, or with partial results after `maxWaitMs`. */
@@ -136,16 +157,4 @@ export async function waitForReport(session: Session, isFull: boolean, maxWaitMs
   await loadLogos(session.getDesign());
   release();
   return session.getState();
-}
-
-export function waitForState({ store }: Session, predicate: (state: SessionState) => boolean): Promise<SessionState> {
-  return new Promise((resolve) => {
-    const check = (state: SessionState) => {
-      if (!predicate(state)) return;
-      unsubscribe();
-      resolve(state);
-    };
-    const unsubscribe = store.subscribe(check);
-    check(store.getState());
-  });
 }

@@ -40,6 +40,7 @@ import summaryStyles from "./summary.module.css";
 import textStyles from "./text-pane-frame.module.css";
 import { TextPaneFrame } from "./text-pane-frame.tsx";
 import { TopBar } from "./top-bar.tsx";
+import { useExportProgress } from "./use-export-progress.tsx";
 import { useNotices } from "./use-notices.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
 
@@ -94,6 +95,7 @@ export function Shell(props: ShellProps) {
   const isPaneOverlay = usePaneOverlay(isRightShown && canCollapsePane);
   const isBottomSheet = useMedia(smallTouchScreenQuery);
   useNotices();
+  useExportProgress();
   useShortcuts();
   useRevealRequestedPage();
   useInspectorVisibility();
@@ -127,7 +129,7 @@ export function Shell(props: ShellProps) {
           <div className={styles["palette"]} data-region="palette">
             <Area name="The component palette">{palette}</Area>
           </div>
-          <div className={styles["banners"]} data-banners="lines">
+          <div className={styles["banners"]} data-banners="lines" tabIndex={-1}>
             {notices}
             <SessionBanners />
           </div>

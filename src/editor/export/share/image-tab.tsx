@@ -115,8 +115,8 @@ export function ImageTab() {
         note={selection ? "An image of a selection doesn't embed the design." : note}
         handlers={{
           ...(sequence !== null && {
-            "Copy Mermaid": () => copyForGitHub(session, sequence),
-            "Download .mmd": () => downloadMermaidSequence(session, sequence),
+            "Copy Mermaid": () => copyForGitHub(session, true),
+            "Download .mmd": () => downloadMermaidSequence(session),
           }),
           "Save as PDF": () => printDiagram(session, subjects),
           "Download SVG": () => downloadSvg(session, subjects),

@@ -9,12 +9,13 @@ import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
-import { useLoad, useReport, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { defaultBackground } from "#src/io/svg/image-options.ts";
 import { type ImageSubject, renderDiagramSvg } from "../export-files.ts";
 import styles from "./share.module.css";
+import { useFinishedReport } from "./use-finished-report.ts";
 
 /** Larger diagrams are unreadable at preview size, and rendering them would delay the dialog. */
 const maxPreviewNodes = 150;
@@ -42,7 +43,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
   const shared = useSharedDesign();
   const { stored = shared } = props;
   const proposalId = useSession((state) => state.proposalId);
-  const report = useReport();
+  const report = useFinishedReport();
   const metricsVisibility = useSession((state) => state.metricsVisibility);
   const answers = useBackgroundAnalysis({ type: "answers", load: useLoad() }, Boolean(diagram.shown?.view.scenario));
   const { size } = (selection ?? visibleSubset(diagram)).nodes;

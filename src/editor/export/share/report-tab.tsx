@@ -11,7 +11,8 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { copySummary } from "../copy-exports.ts";
 import { downloadHtmlReport, downloadMarkdownReport, printReport } from "../export-report.ts";
-import { isReportPending, startReportAnalyses } from "../report-context.ts";
+import { describeReportStatus, startReportAnalyses } from "../report-context.ts";
+import { requireReport } from "../require-report.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
@@ -44,11 +45,9 @@ export function ReportTab() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `sharedDesign` reads the switch from the session.
   const stored = useMemo(() => sharedDesign(session), [session, includesProposals]);
   const about = useSession((state) => state.design.about);
-  const isAnalyzed = useSession((state) => state.report !== null);
+  const blocker = useSession(requireReport);
   const isFull = useStore(preferences, ({ report }) => report.isFull);
-  const statusNote = useSession((state) => isReportPending(state, isFull))
-    ? "Some results are still being computed."
-    : "The report is ready.";
+  const statusNote = useSession((state) => describeReportStatus(state, isFull));
   useEffect(() => startReportAnalyses(session, isFull), [session, isFull]);
   return (
     <>
@@ -76,8 +75,8 @@ export function ReportTab() {
       </RiskDisclosure>
       <ReportOptions hasFullReport />
       <ShareButtons
-        note={isAnalyzed ? statusNote : "The design isn't analyzed yet."}
-        disabled={!isAnalyzed}
+        note={blocker ?? statusNote}
+        disabled={blocker !== null}
         handlers={{
           "Copy summary": () => copySummary(session),
           Markdown: () => downloadMarkdownReport(session),

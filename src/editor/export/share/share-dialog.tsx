@@ -7,13 +7,13 @@ import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
 import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import {
   useAction,
   useDesign,
   useIsRedacted,
-  useReport,
   useSession,
   useSessionCommands,
 } from "#src/editor/ui-store/use-session.ts";
@@ -32,6 +32,7 @@ import { ProposalOptions } from "./proposal-options.tsx";
 import { ReportTab } from "./report-tab.tsx";
 import styles from "./share.module.css";
 import { copyHandler, type ShareHandler } from "./share-buttons.tsx";
+import { useFinishedReport, useUnfinishedNote } from "./use-finished-report.ts";
 import { allViews, useViewChoice } from "./use-view-choice.tsx";
 
 const tools = formats.map(({ extension, title }) => ({ value: extension, label: title }));
@@ -55,19 +56,21 @@ function ToolsTab() {
   // Some formats embed the design, where no other tool would show its proposals.
   const design = useMemo(() => withDesignName(withoutCopiedProposals(withoutProposals(open)), stored), [open, stored]);
   const diagrams = useMemo(() => chosen.map(({ shown }) => diagramOf(design, shown?.view)), [design, chosen]);
-  const report = useReport();
+  const report = useFinishedReport();
   const omitsAutoSizes = useIsRedacted();
   const isSketch = !useSession(shouldShowMetrics);
   const [extension, setExtension] = useState(formats[0].extension);
   const [table, setTable] = useState<TableName>("parts");
   const [output, setOutput] = useState({ text: null as string | null, extension, note: "" });
   const format = formats.find((candidate) => candidate.extension === extension) ?? formats[0];
+  const unfinishedNote = useUnfinishedNote(!isSketch || extension === "csv");
   useEffect(() => {
+    if (unfinishedNote !== null) return setOutput({ text: null, extension: format.extension, note: unfinishedNote });
     const written = writeWithNote(format, { design, diagrams, report, table, omitsAutoSizes, isSketch }).catch(
       (error: unknown) => ({ text: null, note: describeExportError(error) }),
     );
     return onResolved(written, (result) => setOutput({ ...result, extension: format.extension }));
-  }, [format, design, diagrams, report, table, omitsAutoSizes, isSketch]);
+  }, [format, design, diagrams, report, table, omitsAutoSizes, isSketch, unfinishedNote]);
   return (
     <>
       <div className={styles["options"]}>
@@ -134,6 +137,7 @@ export function ShareDialog({ initialTab, extraTabs }: ShareDialogProps) {
         </Tabs.List>
         {tabs.map(({ id, Page }) => (
           <Tabs.Content key={id} value={id} className={styles["page"]} tabIndex={-1}>
+            <AnalysisFailureBanner />
             <ProposalOptions tab={id} />
             <Page key={proposalId} />
           </Tabs.Content>
