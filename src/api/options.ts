@@ -1,3 +1,4 @@
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import type { OpenOptions } from "#src/io/files/opened-design.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import type { ImportOptions } from "./types.ts";
@@ -65,7 +66,9 @@ export const isIsoDate = (text: string): boolean => new Date(text).toJSON()?.sli
  */
 export function today(): string {
   const seconds = Number(process.env["SOURCE_DATE_EPOCH"] || Number.NaN);
-  return new Date(Number.isFinite(seconds) ? seconds * 1000 : Date.now()).toISOString().slice(0, 10);
+  if (!Number.isFinite(seconds)) return formatLocalDate(Date.now());
+  // Reproducible output must not depend on the time zone.
+  return new Date(seconds * 1000).toISOString().slice(0, 10);
 }
 
 /** Converts the import options that the library, the MCP server, and the CLI share. */

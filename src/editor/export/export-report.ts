@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { measuredTargetsOf } from "#src/analysis/calibration/targets.ts";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { withDesignName } from "#src/core/design/names.ts";
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
@@ -92,7 +93,7 @@ export async function printComparison(session: Session): Promise<ExportMessage> 
     design: withDesignName(stored, stored),
     catalog,
     logos: shownLogos(),
-    writtenOn: new Date().toISOString().slice(0, 10),
+    writtenOn: formatLocalDate(Date.now()),
   };
   const finished = comparing.then((comparisons) => buildProposalReport({ ...context, comparisons }));
   showPrintPage(buildProposalReport(context), finished);

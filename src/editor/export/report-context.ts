@@ -6,6 +6,7 @@ import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/anal
 import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
 import { withDesignName } from "#src/core/design/names.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { analysisStatusOf } from "#src/editor/session/analysis-status.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
@@ -42,7 +43,7 @@ export function reportContextOf(state: SessionState, isFull = false): ReportCont
     whatIfEffects,
     logos: shownLogos(),
     hasAllNumbers: showAllNumbers.isOn(),
-    writtenOn: new Date().toISOString().slice(0, 10),
+    writtenOn: formatLocalDate(Date.now()),
   };
 }
 

@@ -1,12 +1,12 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { newerReleaseHint } from "#src/core/design/file/newer-release.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
 /** Returns a file name such as "Plimsoll 2026-12-22.plimsoll-backup.zip". */
 export function backupName(at: Date): string {
-  const pad = (value: number) => String(value).padStart(2, "0");
-  return `Plimsoll ${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}.plimsoll-backup.zip`;
+  return `Plimsoll ${formatLocalDate(at.getTime())}.plimsoll-backup.zip`;
 }
 
 export function describeOmittedItems(omitted: readonly string[]): string {

@@ -4,6 +4,7 @@ import { describeEffectOnOthers } from "#src/analysis/proposals/describe-effect-
 import { acceptProposal, dismissSkippedChanges, setProposalNote } from "#src/analysis/proposals/proposal-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { ActionLabel } from "#src/editor/shared/action-label.tsx";
 import { chosenProposalsSlice, comparedIds, proposalQuery } from "#src/editor/shared/comparison/comparison-query.ts";
@@ -158,7 +159,7 @@ function Actions({ proposal: { id, name } }: { readonly proposal: Proposal }): R
   const isReadOnly = useIsReadOnly();
   function accept(): void {
     focusTab();
-    const date = new Date().toISOString().slice(0, 10);
+    const date = formatLocalDate(Date.now());
     const effect = describeEffectOnOthers(session.getStored(), id);
     const error = session.runOnStored(`Accept ${name}`, acceptProposal, { id, date });
     const text = `Accepted “${name}”. It's now the current design. ${effect}`.trimEnd();

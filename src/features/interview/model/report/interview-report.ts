@@ -3,6 +3,7 @@ import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
 import type { Design, DesignEdge, DesignNode, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { ascending, idsOf, joinNonEmpty, keyBy, unique } from "#src/core/util/collections.ts";
+import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
@@ -72,7 +73,7 @@ export function buildInterviewReport({
   const designAt = createReplay(recording);
   const summary = summarizeInterview(recording, analysis, hidesRatings);
   const title = `Interview: ${question.title}`;
-  const writtenOn = startedAt.slice(0, 10);
+  const writtenOn = formatLocalDate(Date.parse(startedAt));
   const candidateName = people.find(({ role }) => role === "candidate")?.name ?? "";
   const length = `${minuteOf(endMs)} of ${recording.minutes} minutes`;
   const confirmations = confirmationsOf(recording, designAt(endMs), round);
