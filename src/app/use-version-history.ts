@@ -15,6 +15,8 @@ export function useVersionHistory(
     async function show(): Promise<void> {
       const { openVersionHistory } = await import("./open-version-history.tsx");
       const focused = captureFocus();
+      // Some fields apply their text only when they lose the focus.
+      focused.element.blur();
       const onClose = () => {
         setOpen(null);
         // Wait one animation frame, until the editor's buttons are back in the DOM.

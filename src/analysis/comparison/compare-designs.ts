@@ -1,3 +1,4 @@
+import { findDetailChanges } from "./detail-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { canvasTables } from "#src/core/design/queries.ts";
 import { compareMetrics } from "./compare-metrics.ts";
@@ -61,7 +62,8 @@ export function describeEdits(compared: VersionPair): readonly ChangeLine[] {
 }
 
 function findChanges(compared: VersionPair): readonly DesignChange[] {
-  return [...findEdits(compared), ...findMoves(compared)];
+  const changes = [...findEdits(compared), ...findMoves(compared)];
+  return compared.listsDetails === true ? [...changes, ...findDetailChanges(compared, changes)] : changes;
 }
 
 function findEdits(compared: VersionPair): readonly DesignChange[] {

@@ -1,3 +1,4 @@
+import type { VersionPair } from "./compared-version.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
 import { formatMaxThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
@@ -18,8 +19,10 @@ import { findLostGuarantees } from "./guarantees/lost-guarantees.ts";
 import type { ComparedLoads, ComparedOption, EvaluatedOption, OptionComparison } from "./option-comparison.ts";
 import { priceChanges } from "./price-changes.ts";
 
+type Scope = Pick<VersionPair, "listsDetails">;
+
 /** Compares a baseline with its options. Every report must be for the same multiple of peak load. */
-export function compareOptions(evaluated: Columns, catalog: Catalog): OptionComparison {
+export function compareOptions(evaluated: Columns, catalog: Catalog, scope: Scope = {}): OptionComparison {
   const columns = withSharedDigits(evaluated);
   const [baseline, ...options] = columns;
   return {
@@ -27,7 +30,7 @@ export function compareOptions(evaluated: Columns, catalog: Catalog): OptionComp
     baselineName: baseline.name,
     baselineLoads: loadsOf(baseline),
     costDigits: baseline.report?.cost.digits,
-    options: options.map((option) => compareOption(baseline, option, catalog)),
+    options: options.map((option) => compareOption(baseline, option, catalog, scope)),
     rows: comparisonRows(columns),
     notes: [describePeak, describeTraffic, describeOverloads, describeUnpriced].flatMap((describe) =>
       describe(columns),
@@ -35,9 +38,9 @@ export function compareOptions(evaluated: Columns, catalog: Catalog): OptionComp
   };
 }
 
-function compareOption(before: EvaluatedOption, after: EvaluatedOption, catalog: Catalog): ComparedOption {
+function compareOption(before: EvaluatedOption, after: EvaluatedOption, catalog: Catalog, scope: Scope): ComparedOption {
   const { name, id = name, skipped = [], note } = after;
-  const { headline, changes } = compareDesigns({ before, after, catalog });
+  const { headline, changes } = compareDesigns({ before, after, catalog, ...scope });
   const lostGuarantees = findLostGuarantees(before, after.design, catalog);
   const detail = joinNonEmpty([headline.detail, summarizeLostGuarantees(lostGuarantees)], " ");
   return {

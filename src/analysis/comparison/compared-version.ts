@@ -16,4 +16,6 @@ export interface VersionPair {
   readonly before: ComparedVersion;
   readonly after: ComparedVersion;
   readonly catalog: Catalog;
+  /** Also lists the differences that the analysis ignores, such as a color or a link. */
+  readonly listsDetails?: boolean;
 }

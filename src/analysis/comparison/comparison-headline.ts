@@ -1,3 +1,5 @@
+import { findDifferences } from "#src/core/design/find-differences.ts";
+import { summarizeChanges } from "./summarize-changes.ts";
 import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
 import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import {
@@ -72,7 +74,10 @@ function describeEffect(
   { before, after }: VersionPair,
   { changes, metrics, nodeCounts }: HeadlineInput,
 ): ComparisonHeadline {
-  if (changes.length === 0) return { summary: "No changes", detail: "The versions are identical." };
+  if (changes.length === 0) {
+    const isIdentical = findDifferences(before.design, after.design).length === 0;
+    return { summary: "No changes", detail: isIdentical ? "The versions are identical." : "" };
+  }
   const [sizeBefore, sizeAfter] = [before.design.nodes.size, after.design.nodes.size];
   if (sizeAfter === 0 && sizeBefore > 0)
     return {
@@ -88,7 +93,7 @@ function describeEffect(
       detail: `The metrics omit the work that ${formatNameList(split)} skip. If each needs every message, give it its own queue.`,
     };
   if (!hasResults(before) || !hasResults(after))
-    return { summary: formatChangeCounts(nodeCounts, changes.length), detail: "" };
+    return { summary: formatChangeCounts(nodeCounts, changes), detail: "" };
   // Skipped work looks like a gain in every metric.
   const disconnected = findDisconnectedNames(before, after);
   if (disconnected.length > 0)
@@ -236,13 +241,12 @@ function readJourney(
   return p99 === null ? null : { value: p99, text: formatLatency(p99, journey.targets) };
 }
 
-/** Returns text such as "1 component added, 2 changed". If no component differs, counts the other changes. */
-function formatChangeCounts(nodeCounts: NodeChangeCounts, changes: number): string {
+/** Returns text such as "1 component added, 2 changed". If no component differs, names the first change. */
+function formatChangeCounts(nodeCounts: NodeChangeCounts, changes: readonly ChangeLine[]): string {
   const counts = (["new", "gone", "changed"] as const).flatMap((sign) =>
     nodeCounts[sign] === 0 ? [] : [{ count: nodeCounts[sign], sign }],
   );
-  if (counts.length === 0)
-    return formatQuantity(changes, "change that affects no component", "changes that affect no component");
+  if (counts.length === 0) return summarizeChanges(changes);
   const verbs = { new: "added", gone: "removed", changed: "changed" };
   return counts
     .map(({ count, sign }, index) => `${index === 0 ? formatComponentCount(count) : count} ${verbs[sign]}`)

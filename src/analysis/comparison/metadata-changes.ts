@@ -103,7 +103,7 @@ function recordChanges<Item extends { readonly id: string }>(
 
 const maxChars = 48;
 
-function noteName({ type, text = "" }: Annotation): string {
+export function noteName({ type, text = "" }: Annotation): string {
   const normalized = plainText(text).replace(/\s+/g, " ").trim();
   const title = capitalize(annotationLabels[type]);
   if (normalized === "") return title;

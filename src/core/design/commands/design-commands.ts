@@ -38,10 +38,6 @@ export const setRequirements: Command<{ readonly requirements: Requirements }> =
   return applyIfValid(errors, () => ({ ...design, requirements: checked ?? requirements }));
 };
 
-/** Restores an earlier version of the design but keeps the current name. */
-export const restoreVersion: Command<{ readonly earlier: Design }> = ({ name }, { earlier }) =>
-  succeed({ ...earlier, name });
-
 /**
  * Applies the difference between `base` and `planned`. Images and anything else that the plan didn't change stay as they
  * are now. The components, connections, and journeys must still equal those of `base`.

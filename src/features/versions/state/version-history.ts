@@ -1,3 +1,6 @@
+import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
+import { findDifferences } from "#src/core/design/find-differences.ts";
+import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { catalog } from "#library/catalog.ts";
 import { compareDesigns, type DesignComparison, describeChanges } from "#src/analysis/comparison/compare-designs.ts";
@@ -5,7 +8,6 @@ import { compareOptions } from "#src/analysis/comparison/compare-options.ts";
 import type { ChangeLine } from "#src/analysis/comparison/design-change.ts";
 import type { EvaluatedOption, OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
-import { restoreVersion } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import type {
@@ -46,6 +48,8 @@ export interface VersionHistoryState {
   readonly otherDesign: { readonly id: string; readonly analysis: VersionAnalysis | null } | null;
   /** The selected version's design, once it's loaded. */
   readonly earlier: Design | null;
+  /** True if `earlier` differs from the current design in any stored field. */
+  readonly isDifferent: boolean;
   readonly comparison: DesignComparison | null;
   /** The table, the priced changes, and the risks. */
   readonly results: OptionComparison | null;
@@ -60,8 +64,11 @@ export interface VersionHistory {
   show(side: ShownSide): void;
   /** Computes change summaries for the newest `count` versions. */
   loadChanges(count: number): Promise<void>;
-  /** Names a version, or removes its name if `name` is empty. Returns the storage error, if any. */
-  name(revision: number, name: string): Promise<StorageError | null>;
+  /**
+   * Names a version, or removes its name if `name` is empty. If `revision` is null, saves the current design and names
+   * that. Returns the storage error, if any.
+   */
+  name(revision: number | null, name: string): Promise<StorageError | null>;
   /** Restores the selected version as one undo step. Returns false if the restore is rejected. */
   restore(): boolean;
   close(): void;
@@ -82,6 +89,13 @@ const maxCachedVersions = 8;
 
 const pendingAnalysis: VersionAnalysis = { report: null, unavailableReason: "computing" };
 
+const unsavedRevision = Number.MAX_SAFE_INTEGER;
+
+const notSavedError: StorageError = {
+  code: "unavailable",
+  message: "This version isn't saved, so it can't be named. Go back to editing and retry the save.",
+};
+
 /** Manages an open design's version history and compares a selected version with the current design. */
 export function createVersionHistory({ live, viewer, storage, engine, clock }: VersionHistoryOptions): VersionHistory {
   const store = createStore<VersionHistoryState>(() => ({
@@ -92,12 +106,13 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
     side: "both",
     otherDesign: null,
     earlier: null,
+    isDifferent: false,
     comparison: null,
     results: null,
   }));
   const { getState, setState } = store;
   const analyzer = createVersionAnalyzer(engine);
-  const { designId } = live.store.getState();
+  let { designId } = live.getState();
   const currentDesign = (): Design => live.getStored();
   const cache = new Map<number, Design>();
   let isClosed = false;
@@ -120,14 +135,16 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       update(revision, { problem: loaded.problem.message });
       return loaded;
     }
-    cache.set(revision, loaded.value);
+    // The editor does the same to the design that it opens.
+    const design = withCurrentProducts(loaded.value);
+    cache.set(revision, design);
     const [oldest] = cache.keys();
     if (cache.size > maxCachedVersions && oldest !== undefined) cache.delete(oldest);
-    return loaded;
+    return succeed(design);
   }
 
   async function list(): Promise<void> {
-    await live.flush();
+    if (designId !== live.getState().designId) forgetVersions();
     const listed = await storage.snapshots(designId);
     if (isClosed) return;
     if (!listed.ok) {
@@ -135,13 +152,35 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       return;
     }
     // If the last save failed, list the unsaved design first.
-    const isStored = live.store.getState().saveState.state !== "failed";
-    const unsaved = { revision: Number.MAX_SAFE_INTEGER, savedAtMs: clock.nowMs(), name: null };
-    const all = isStored ? listed.value : [unsaved, ...listed.value];
-    setState({ versions: all.map((saved) => ({ ...saved, changes: null, analysis: null, problem: null })) });
-    const [current, before] = all;
-    if (current !== undefined) void analyzeVersion(current.revision, currentDesign(), () => true);
-    if (before !== undefined) await select(before.revision);
+    const unsaved = { revision: unsavedRevision, savedAtMs: clock.nowMs(), name: null };
+    const all = hasEditsAtRisk(live.getState().saveState) ? [unsaved, ...listed.value] : listed.value;
+    setState({ problem: null, versions: withKnownDetails(all, getState().versions ?? []) });
+    const [current] = getState().versions ?? [];
+    const isCurrent = (): boolean => getState().versions?.[0]?.revision === current?.revision;
+    if (current !== undefined) void analyzeVersion(current.revision, currentDesign(), isCurrent);
+    void loadChanges(0);
+  }
+
+  /** After a save conflict, the design continues under a new ID, whose revisions start again. */
+  function forgetVersions(): void {
+    designId = live.getState().designId;
+    cache.clear();
+    setState({ versions: null, groupedChanges: new Map() });
+    void select(null);
+  }
+
+  async function name(revision: number | null, text: string): Promise<StorageError | null> {
+    if (revision === null) {
+      await live.flush();
+      await list();
+    }
+    const target = revision ?? getState().versions?.[0]?.revision;
+    if (target === undefined || target === unsavedRevision) return notSavedError;
+    const trimmed = text.trim() || null;
+    const named = await storage.nameSnapshot(designId, target, trimmed);
+    if (!named.ok) return named.problem;
+    update(target, { name: trimmed });
+    return null;
   }
 
   async function analyzeVersion(revision: number, design: Design, isNeeded: () => boolean): Promise<void> {
@@ -164,6 +203,7 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       selectedRevision: isCurrent ? null : revision,
       otherDesign: null,
       earlier: null,
+      isDifferent: false,
       comparison: null,
       results: null,
     });
@@ -188,8 +228,9 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
     const before = { ...toOption(otherDesign === null ? "Before" : "Other", earlier, earlierAnalysis), subject };
     const after = toOption("Current", currentDesign(), versions?.[0]?.analysis);
     setState({
-      comparison: compareDesigns({ before, after, catalog }),
-      results: compareOptions([before, after], catalog),
+      isDifferent: findDifferences(earlier, after.design).length > 0,
+      comparison: compareDesigns({ before, after, catalog, listsDetails: true }),
+      results: compareOptions([before, after], catalog, { listsDetails: true }),
     });
   }
 
@@ -224,7 +265,9 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       }
       const after: Design | null = later ?? (index === 0 ? currentDesign() : await designOf(version.revision));
       later = before === undefined ? null : await designOf(before.revision);
-      update(version.revision, { changes: after === null || later === null ? [] : changesBetween(later, after) });
+      // A save during the load shifts the rows, and starts another load.
+      if (getState().versions?.[index]?.revision !== version.revision) return;
+      update(version.revision, { changes: changesBetween(later, after) });
     }
   }
 
@@ -239,9 +282,20 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       const before = versions[versions.indexOf(oldest) + 1];
       if (row.length === 1 || before === undefined || getState().groupedChanges.has(key)) continue;
       const [from, to] = [await designOf(before.revision), await designOf(newest.revision)];
-      const changes = from === null || to === null ? [] : changesBetween(from, to);
+      const changes = changesBetween(from, to);
       setState(({ groupedChanges }) => ({ groupedChanges: new Map(groupedChanges).set(key, changes) }));
     }
+  }
+
+  async function loadChanges(count: number): Promise<void> {
+    requestedCount = Math.max(requestedCount, count);
+    while (pendingLoad !== null) await pendingLoad;
+    pendingLoad = loadVersionChanges()
+      .then(loadGroupedChanges)
+      .finally(() => {
+        pendingLoad = null;
+      });
+    await pendingLoad;
   }
 
   async function designOf(revision: number): Promise<Design | null> {
@@ -254,7 +308,13 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
     showOnCanvas();
   });
 
-  void list();
+  // Typed text, a guest, or another tab can still change the design.
+  const stopListing = live.store.subscribe(({ saveState }, before) => {
+    const isSettled = saveState.state !== "unsaved" && saveState.state !== "saving";
+    if (isSettled && saveState !== before.saveState) void list();
+  });
+
+  void live.flush().then(list);
 
   return {
     store,
@@ -275,23 +335,8 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       setState({ side });
       showOnCanvas();
     },
-    async loadChanges(count) {
-      requestedCount = Math.max(requestedCount, count);
-      while (pendingLoad !== null) await pendingLoad;
-      pendingLoad = loadVersionChanges()
-        .then(loadGroupedChanges)
-        .finally(() => {
-          pendingLoad = null;
-        });
-      await pendingLoad;
-    },
-    async name(revision, name) {
-      const trimmed = name.trim();
-      const named = await storage.nameSnapshot(designId, revision, trimmed === "" ? null : trimmed);
-      if (!named.ok) return named.problem;
-      update(revision, { name: trimmed === "" ? null : trimmed });
-      return null;
-    },
+    loadChanges,
+    name,
     restore() {
       const { earlier, selectedRevision } = getState();
       const version = versionOf(selectedRevision);
@@ -299,13 +344,28 @@ export function createVersionHistory({ live, viewer, storage, engine, clock }: V
       const versionLabel = version.name ?? `the version from ${formatTimestamp(version.savedAtMs, clock.nowMs())}`;
       // A version has the current design with its proposals.
       live.openProposal(null);
-      return live.runOrNotify(`Restore ${versionLabel}`, restoreVersion, { earlier });
+      // An ordinary edit would infer the version's guesses again.
+      const error = live.runOnStored(`Restore ${versionLabel}`, () => succeed(earlier), null);
+      if (error !== null) live.notify("problem", error);
+      return error === null;
     },
     close() {
       isClosed = true;
       unsubscribe();
+      stopListing();
     },
   };
+}
+
+/** Reuses the details of earlier versions. The current design might have changed since its details were computed. */
+function withKnownDetails(listed: readonly SavedVersion[], known: readonly Version[]): readonly Version[] {
+  return listed.map((saved, index) => {
+    const knownIndex = known.findIndex(({ revision }) => revision === saved.revision);
+    const hasSamePrevious = known[knownIndex + 1]?.revision === listed[index + 1]?.revision;
+    const isUnchanged = hasSamePrevious && (knownIndex > 0 || index === 0);
+    const details = isUnchanged && saved.revision !== unsavedRevision ? known[knownIndex] : undefined;
+    return { changes: null, analysis: null, problem: null, ...details, ...saved };
+  });
 }
 
 function toOption(name: string, design: Design, known: VersionAnalysis | null | undefined): EvaluatedOption {
@@ -313,7 +373,9 @@ function toOption(name: string, design: Design, known: VersionAnalysis | null | 
   return { name, design, ...analysis, hasPendingRisks: analysis.report === null || !analysis.hasAllRisks };
 }
 
-function changesBetween(before: Design, after: Design): readonly ChangeLine[] {
+/** Pass null for a version that can't be read. */
+function changesBetween(before: Design | null, after: Design | null): readonly ChangeLine[] {
+  if (before === null || after === null) return [];
   const version = (design: Design) => ({ design, report: null });
-  return describeChanges({ before: version(before), after: version(after), catalog });
+  return describeChanges({ before: version(before), after: version(after), catalog, listsDetails: true });
 }

@@ -11,7 +11,7 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { formatRelativeDay, formatTimeOfDay, formatTimestamp } from "#src/features/versions/state/format-timestamp.ts";
 import { groupSaves, rowKey } from "#src/features/versions/state/group-saves.ts";
 import type { Version } from "#src/features/versions/state/version-history.ts";
-import { summarizeChanges } from "./summarize-changes.ts";
+import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
 import styles from "./versions.module.css";
 import { useVersions, useVersionsContext } from "./versions-context.ts";
 
@@ -20,14 +20,19 @@ const rowHeight = 30;
 /** The number of versions below the visible rows whose changes are also loaded. */
 const prefetchCount = 4;
 
+interface VersionToName extends Version {
+  readonly isCurrent: boolean;
+}
+
 /** Lists all versions newest first, with minor saves grouped. The arrow keys move the selection. */
 export function HistoryList() {
   const { versions: history } = useVersionsContext();
   const versions = useVersions((state) => state.versions);
   const selectedRevision = useVersions((state) => state.selectedRevision);
+  const side = useVersions((state) => state.side);
   const list = useRef<HTMLFieldSetElement>(null);
   const group = useId();
-  const [versionToName, setVersionToName] = useState<Version | null>(null);
+  const [versionToName, setVersionToName] = useState<VersionToName | null>(null);
   const hasVersions = versions !== null && versions.length > 0;
   const nowMs = Date.now();
   const rows = groupSaves(versions ?? [], nowMs);
@@ -49,7 +54,15 @@ export function HistoryList() {
 
   const [current] = versions ?? [];
   if (versions === null || current === undefined) return null;
-  const selected = versions.find(({ revision }) => revision === selectedRevision) ?? current;
+  const selected = versions.find(({ revision }) => revision === selectedRevision);
+  const shown = side === "now" ? current : (selected ?? current);
+
+  /** The canvas might be showing a comparison, so this first shows the version that gets the name. */
+  function startNaming(): void {
+    const isCurrent = shown === current;
+    if (history.store.getState().earlier !== null) history.show(isCurrent ? "now" : "before");
+    setVersionToName({ ...shown, isCurrent });
+  }
   const renderRow = (version: Version) => (
     <Row
       key={version.revision}
@@ -65,8 +78,8 @@ export function HistoryList() {
     <section className={styles["history"]} aria-label="History">
       <header>
         <h3>History</h3>
-        <Button size="small" variant="quiet" onClick={() => setVersionToName(selected)}>
-          {selected.name === null ? "Name this version" : "Rename this version"}
+        <Button size="small" variant="quiet" onClick={startNaming}>
+          {shown.name === null ? "Name this version" : "Rename this version"}
         </Button>
       </header>
       <fieldset ref={list} className={styles["list"]} aria-label="Versions, newest first" onScroll={loadVisibleChanges}>
@@ -141,14 +154,14 @@ function describeVersion({ changes, problem }: Version, isOldest: boolean): stri
   return isOldest ? "Oldest saved version" : summarizeChanges(changes);
 }
 
-function NameVersionDialog({ version, onClose }: { readonly version: Version; readonly onClose: () => void }) {
+function NameVersionDialog({ version, onClose }: { readonly version: VersionToName; readonly onClose: () => void }) {
   const { versions } = useVersionsContext();
   const [name, setName] = useState(version.name ?? "");
   const [problem, setProblem] = useState<string | null>(null);
   const formId = useId();
 
   async function save(): Promise<void> {
-    const error = await versions.name(version.revision, name);
+    const error = await versions.name(version.isCurrent ? null : version.revision, name);
     if (error === null) onClose();
     else setProblem(error.message);
   }

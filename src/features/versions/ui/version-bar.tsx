@@ -1,3 +1,5 @@
+import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Undo2 } from "lucide-react";
 import { useStore } from "zustand";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -18,6 +20,7 @@ export function VersionBar() {
   const { versions, live, onClose } = useVersionsContext();
   const side = useVersions((state) => state.side);
   const comparison = useVersions((state) => state.comparison);
+  const isDifferent = useVersions((state) => state.isDifferent);
   const selected = useSelectedVersion();
   const readOnlyReason = useStore(live.store, ({ saveState }) =>
     saveState.state === "read-only" ? saveState.message : null,
@@ -33,6 +36,8 @@ export function VersionBar() {
     );
   }
   const { nodeCounts, changes } = comparison;
+  const hasCounts = changeTypes.some((sign) => nodeCounts[sign] > 0);
+  const summary = isDifferent ? summarizeChanges(changes) : "No changes";
   return (
     <div className={styles["bar"]}>
       <SegmentedControl label="Version shown on canvas" value={side} options={sides} onChange={versions.show} />
@@ -44,13 +49,13 @@ export function VersionBar() {
           </span>
         ),
       )}
-      <span className={styles["gap"]} />
+      <span className={styles["summary"]}>{hasCounts ? null : isolateRtl(summary)}</span>
       {selected === undefined ? (
         closeButton
       ) : (
         <Button
           icon={<Undo2 size={16} />}
-          disabled={readOnlyReason !== null || changes.length === 0}
+          disabled={readOnlyReason !== null || !isDifferent}
           title={readOnlyReason ?? undefined}
           onClick={() => {
             if (versions.restore()) onClose();

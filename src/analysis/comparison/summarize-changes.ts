@@ -1,4 +1,4 @@
-import type { ChangeLine } from "#src/analysis/comparison/design-change.ts";
+import type { ChangeLine } from "./design-change.ts";
 
 /** Returns the first change and the number of other changes. Pass null if the changes aren't computed yet. */
 export function summarizeChanges(changes: readonly ChangeLine[] | null): string {
