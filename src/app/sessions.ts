@@ -48,6 +48,7 @@ export async function openDesign(id: string): Promise<StorageResult<OpenDesign>>
     design,
     revision: stored?.summary.revision ?? 0,
     savedAtMs: stored === null || stored.summary.revision === 0 ? null : stored.summary.savedAtMs,
+    isTrashed: stored !== null && stored.summary.trashedAtMs !== null,
     editing: stored?.unsaved === undefined ? storedEditing : stored.unsaved.editing,
     unsaved: stored?.unsaved,
     ...sharedServices,

@@ -1,3 +1,4 @@
+import type { SaveState, SessionState } from "#src/editor/session/session.ts";
 import { useEffect, useState } from "react";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
@@ -24,7 +25,7 @@ export function useVersionHistory(
       };
       setOpen(openVersionHistory(session, onClose));
     }
-    if (isInitiallyOpen && session.getState().redaction === null) void show();
+    if (isInitiallyOpen && findDisabledReason(session.getState()) === null) void show();
     return actions.register([
       {
         id: "versions",
@@ -33,14 +34,29 @@ export function useVersionHistory(
         shortcuts: ["Shift+H"],
         isLowPriority: true,
         keywords: ["history", "restore", "bring back", "compare", "snapshot", "changes"],
-        // Disable version history while metrics are hidden, because version comparisons would reveal them.
-        disabledReason: ({ redaction }) => (redaction === null ? null : metricsHiddenMessage),
+        disabledReason: findDisabledReason,
         run: () => void show(),
       },
     ]);
   }, [session, actions, isInitiallyOpen]);
   useEffect(() => () => open?.close(), [open]);
+  useEffect(
+    () =>
+      session.store.subscribe(({ saveState }) => {
+        if (isTrashed(saveState)) setOpen(null);
+      }),
+    [session],
+  );
   return open;
+}
+
+const isTrashed = (saveState: SaveState): boolean => saveState.state === "read-only" && saveState.isTrashed === true;
+
+function findDisabledReason({ redaction, saveState }: SessionState): string | null {
+  // Comparisons would reveal the hidden metrics.
+  if (redaction !== null) return metricsHiddenMessage;
+  // Emptying the trash would delete a name that the user gives a version.
+  return isTrashed(saveState) ? "This design is in the trash. Restore it first." : null;
 }
 
 /** Restores focus for keyboard users. If the original element was unmounted, focuses the version history button. */

@@ -26,7 +26,7 @@ const maxRetryMs = 30_000;
 
 type LockHandle = NonNullable<Awaited<ReturnType<WriterLock["acquire"]>>>;
 
-interface SaverOptions {
+export interface SaverOptions {
   readonly designId: string;
   readonly storedRevision: number;
   /** False if the design has no record in storage yet. */

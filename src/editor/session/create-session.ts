@@ -14,7 +14,7 @@ import { addListener } from "#src/core/util/listeners.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { createAnalysisController } from "./analysis-controller.ts";
-import { createSaver } from "./autosaver.ts";
+import { createTrashAwareSaver } from "./trash-aware-saver.ts";
 import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
 import { createEditController } from "./edit-controller.ts";
@@ -86,8 +86,11 @@ export function createSession(options: SessionOptions): Session {
   const saver =
     options.follows !== undefined
       ? readOnlySaver
-      : createSaver({
+      : createTrashAwareSaver({
           designId: options.designId,
+          currentId: () => getState().designId,
+          isTrashed: options.isTrashed === true,
+          initialState: getState().saveState,
           storedRevision: options.revision,
           isStored: options.savedAtMs !== null,
           unsaved: options.unsaved,
@@ -357,6 +360,11 @@ export function createSession(options: SessionOptions): Session {
     forceSave: saver.forceSave,
     notify,
     takeOver: saver.takeOver,
+    async restoreFromTrash() {
+      if (options.follows !== undefined) return;
+      const restored = await options.storage.restore(getState().designId);
+      if (!restored.ok) notify("problem", restored.problem.message);
+    },
     async close() {
       stopLayout();
       await saver.close();

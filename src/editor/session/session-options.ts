@@ -20,6 +20,7 @@ interface PersistedSessionOptions {
   readonly follows?: undefined;
   /** Null if the design isn't saved yet, in which case the session saves it as soon as possible. */
   readonly savedAtMs: number | null;
+  readonly isTrashed?: boolean;
   /** The editing state that an earlier session saved, or null if there is none. */
   readonly editing: string | null;
   /** Present if the design has edits that an earlier page couldn't save. */

@@ -63,6 +63,7 @@ export type SaveState =
       readonly message: string;
       readonly canTakeOver?: boolean;
       readonly isFollowing?: true;
+      readonly isTrashed?: true;
       /** True while a tab that lost the lock is still saving its last edits. */
       readonly hasUnsavedEdits?: boolean;
     };
@@ -258,7 +259,7 @@ export interface Session {
   setFollowerEditable(message: string, canEdit: boolean): void;
   /** Calls the listener with each change to the stored design and its source. Returns an unsubscribe function. */
   onChange(listener: ChangeListener): () => void;
-  /** Calls the listener when another tab takes over, while a draft can still be saved. Returns an unsubscribe function. */
+  /** Calls the listener before the design becomes read-only, so it can save a draft. Returns an unsubscribe function. */
   onLosingLock(listener: () => void): () => void;
   /** Ignores the items outside the open view. If there are only such items, opens the main diagram. */
   select(nodes: Iterable<string>, edges: Iterable<string>): void;
@@ -326,5 +327,7 @@ export interface Session {
   notify(tone: "info" | "problem", text: string, action?: NoticeAction, topic?: NoticeTopic): void;
   /** Takes the writer lock from another tab. */
   takeOver(): Promise<void>;
+  /** Shows an error as a toast. */
+  restoreFromTrash(): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,3 +1,4 @@
+import type { SaveState } from "#src/editor/session/session.ts";
 import { X, Zap } from "lucide-react";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
@@ -44,15 +45,7 @@ export function SessionBanners() {
           tone="near"
           actions={
             <>
-              {saveState.canTakeOver === false ? (
-                <Button size="small" onClick={() => location.reload()}>
-                  Reload
-                </Button>
-              ) : (
-                <Button size="small" onClick={() => void session.takeOver()}>
-                  Take over editing
-                </Button>
-              )}
+              <ResumeEditingButton saveState={saveState} />
               {exportButton}
             </>
           }
@@ -62,6 +55,27 @@ export function SessionBanners() {
       )}
       <AnalysisFailureBanner />
     </>
+  );
+}
+
+function ResumeEditingButton({ saveState }: { readonly saveState: Extract<SaveState, { state: "read-only" }> }) {
+  const session = useSessionCommands();
+  if (saveState.isTrashed === true)
+    return (
+      <Button size="small" onClick={() => void session.restoreFromTrash()}>
+        Restore
+      </Button>
+    );
+  if (saveState.canTakeOver === false)
+    return (
+      <Button size="small" onClick={() => location.reload()}>
+        Reload
+      </Button>
+    );
+  return (
+    <Button size="small" onClick={() => void session.takeOver()}>
+      Take over editing
+    </Button>
   );
 }
 

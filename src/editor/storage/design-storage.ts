@@ -3,7 +3,7 @@ import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { designName } from "#src/core/design/names.ts";
 import { descending, idsOf } from "#src/core/util/collections.ts";
-import { callAll } from "#src/core/util/listeners.ts";
+import { addListener, callAll } from "#src/core/util/listeners.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Clock, DesignSummary, SaveExtras, StorageResult } from "#src/editor/session/ports.ts";
 import type { Connection } from "./connection.ts";
@@ -73,6 +73,7 @@ const slowSaveMs = 100;
 export function createDesignStorage(options: DesignStorageOptions): DesignDatabase {
   const { connection, kinds, clock, copies } = options;
   const listeners = new Set<() => void>();
+  const writeListeners = new Set<(design: DesignSummary) => void>();
   const verified = new Set<string>();
   /** Caches each design's creation time, because `saveBeforeUnload` must write it without reading the record. */
   const createdAtById = new Map<string, number>();
@@ -81,15 +82,16 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   let hasSaved = false;
   let hasCheckedForMissing = false;
 
-  if (options.channel !== null) options.channel.onmessage = () => notifyListeners();
+  if (options.channel !== null) options.channel.onmessage = ({ data }) => notifyListeners(data.written);
 
-  function notifyListeners(): void {
+  function notifyListeners(written?: DesignSummary): void {
+    if (written !== undefined) for (const listener of writeListeners) listener(written);
     callAll(listeners);
   }
 
-  function broadcastChange(): void {
-    options.channel?.postMessage({ changed: "designs" });
-    notifyListeners();
+  function broadcastChange(written?: DesignSummary): void {
+    options.channel?.postMessage({ changed: "designs", written });
+    notifyListeners(written);
   }
 
   function updateNameIndex(summary: DesignSummary | null, id: string): void {
@@ -139,7 +141,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     const summary = summaryOf(record);
     createdAtById.set(summary.id, summary.createdAtMs);
     updateNameIndex(summary, summary.id);
-    broadcastChange();
+    broadcastChange(summary);
     if (!hasSaved) {
       hasSaved = true;
       options.onFirstSave();
@@ -173,8 +175,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
           return succeed(stored);
         }
         if (stored.revision !== expectedRevision) return fail(conflictError(stored.revision));
-        const { createdAtMs, trashedAtMs } = stored;
-        const record = { ...unstored, savedAtMs: startedMs, createdAtMs, trashedAtMs };
+        const record = { ...unstored, savedAtMs: startedMs, createdAtMs: stored.createdAtMs };
         await putEditingRecord(database, id, hasSpace ? editing : null);
         await putImages(database, id, imageData);
         await database.designs.put(record);
@@ -285,6 +286,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   return {
     list,
     watch: (listener) => watchDesigns(list, listeners, listener),
+    onWrite: (listener) => addListener(writeListeners, listener),
     create: insert,
     load,
     save,

@@ -229,6 +229,10 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
       await applyLatestNote(id);
       return storage.duplicate(id);
     },
+    async trash(id) {
+      await applyLatestNote(id);
+      return storage.trash(id);
+    },
     async remove(id) {
       const removed = await storage.remove(id);
       if (removed.ok) slotsOf(id).clear();

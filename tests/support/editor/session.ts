@@ -69,6 +69,7 @@ class MemoryStorage {
           this.listener = () => {};
         };
       },
+      onWrite: () => () => {},
       rename: unused,
       duplicate: unused,
       trash: unused,
