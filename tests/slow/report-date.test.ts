@@ -10,7 +10,8 @@ function printReport(timeZone: string, sourceDateEpoch = ""): string {
 }
 
 test.each(timeZones)("a report has the local date in %s", (timeZone) => {
-  const today = (): string => Temporal.Now.plainDateISO(timeZone).toString();
+  // Canadian English writes dates as YYYY-MM-DD.
+  const today = (): string => new Date().toLocaleDateString("en-CA", { timeZone });
   const startDate = today();
   const [date] = /\d{4}-\d\d-\d\d/.exec(printReport(timeZone)) ?? [];
   expect([startDate, today()]).toContain(date);
