@@ -1,6 +1,6 @@
-import type { SaveState, SessionState } from "#src/editor/session/session.ts";
 import { useEffect, useState } from "react";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
+import type { SaveState, SessionState } from "#src/editor/session/session.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 import type { VersionHistorySession } from "./open-version-history.tsx";
 

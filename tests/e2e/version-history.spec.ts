@@ -6,7 +6,10 @@ import {
   designName,
   openTemplate,
   renameDesign,
+  runCommand,
   savedIndicator,
+  storedDesign,
+  storedDesigns,
   storedSnapshots,
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -15,6 +18,18 @@ const pane = (page: Page): Locator => page.getByRole("region", { name: "Version 
 const version = (page: Page, name: string | RegExp): Locator => pane(page).getByRole("radio", { name });
 const sideOption = (page: Page, name: string): Locator =>
   page.getByRole("group", { name: "Version shown on canvas" }).getByLabel(name);
+
+/** The history opens on the current design. */
+async function selectPrevious(page: Page): Promise<void> {
+  await expect(version(page, /^Current/)).toBeFocused();
+  await page.keyboard.press("ArrowDown");
+}
+
+async function nameShownVersion(page: Page, name: string): Promise<void> {
+  await page.getByRole("button", { name: "Name this version" }).click();
+  await page.getByRole("dialog").getByLabel("Name", { exact: true }).fill(name);
+  await page.getByRole("button", { name: "Save name" }).click();
+}
 
 async function deleteEverything(page: Page): Promise<void> {
   await page.keyboard.press("Control+a");
@@ -29,6 +44,7 @@ test("an emptied design can be restored from version history after a reload, wit
   await deleteEverything(page);
   await page.reload();
   await clickMenuItem(page, "Version history");
+  await selectPrevious(page);
   await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
 
   await sideOption(page, "Before").click();
@@ -58,8 +74,7 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
-  await expect(version(page, /Oldest/)).toBeFocused();
-  await page.keyboard.press("ArrowUp");
+  await expect(version(page, /^Current/)).toBeFocused();
   await expect(pane(page).getByText("Select an earlier version below")).toBeVisible();
   await page.keyboard.press("ArrowDown");
   await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
@@ -71,11 +86,13 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await page.keyboard.press("Enter");
   await expect(version(page, /^Before the accident/)).toBeChecked();
   await expect(page.getByRole("button", { name: "Rename this version" })).toBeFocused();
+  await expect(sideOption(page, "Before")).toBeChecked();
 
   await page.keyboard.press("Escape");
   await expect(pane(page)).toHaveCount(0);
   await page.keyboard.press("Shift+H");
-  await expect(version(page, /^Before the accident/)).toBeFocused();
+  await selectPrevious(page);
+  await expect(page.getByRole("button", { name: "Restore “Before the accident”" })).toBeVisible();
   await page.keyboard.press("Shift+F6");
   await expect(sideOption(page, "Both")).toBeFocused();
   await page.keyboard.press("ArrowLeft");
@@ -89,6 +106,49 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await expect(componentNode(page, "Link cache")).toHaveCount(0);
 });
 
+test("a name goes on the design on screen, which can be restored after any edit", async ({ page }) => {
+  await openTemplate(page);
+  const restoreButton = page.getByRole("button", { name: "Restore “For review”" });
+
+  await test.step("the named version has a half-typed field", async () => {
+    await designName(page).fill("Short lin");
+    await clickMenuItem(page, "Version history");
+    await nameShownVersion(page, "For review");
+    await expect(version(page, /^Current: For review/)).toBeChecked();
+    await pane(page).getByRole("button", { name: "Back to editing" }).click();
+  });
+  const named = (await storedDesign(page, "Short lin")).text;
+
+  async function restoreNamed(): Promise<void> {
+    await restoreButton.click();
+    await expect(pane(page)).toHaveCount(0);
+    await expect.poll(async () => (await storedDesigns(page))[0]?.text).toBe(named);
+  }
+
+  await test.step("after an edit that changes only the drawing", async () => {
+    await componentNode(page, "Link cache").click();
+    await runCommand(page, "Lock");
+    await clickMenuItem(page, "Version history");
+    await version(page, /^For review/).check();
+    const summary = "Link cache: lock changed";
+    await expect(pane(page).getByRole("list", { name: "Changes" })).toContainText(summary);
+    await expect(restoreButton.locator("..")).toContainText(summary);
+    await expect(pane(page)).not.toContainText("identical");
+    await restoreNamed();
+  });
+
+  await test.step("after a rename and a deletion", async () => {
+    await renameDesign(page, "Short links");
+    await componentNode(page, "Link cache").click();
+    await page.keyboard.press("Delete");
+    await clickMenuItem(page, "Version history");
+    await expect(version(page, /^Link cache: lock changed/)).toHaveCount(2);
+    await version(page, /^For review/).check();
+    await restoreNamed();
+    await expect(designName(page)).toHaveValue("Short lin");
+  });
+});
+
 test("an unreadable version shows an error, and the others still compare with explained metrics", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Second");
@@ -98,6 +158,7 @@ test("an unreadable version shows an error, and the others still compare with ex
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(3);
   await corruptSnapshot(page, 2);
   await page.keyboard.press("Shift+H");
+  await selectPrevious(page);
   await expect(pane(page).getByText("Can't load this version")).toBeVisible();
   await version(page, /Oldest/).check();
   await expect(pane(page).getByText("Removed: Link cache (cache, 3 × cache.m7g.large, 80% hit rate)")).toBeVisible();
@@ -142,6 +203,7 @@ test("consecutive small saves appear as one expandable version, and each change 
   await page.keyboard.press("Delete");
   await expect(componentNode(page, "Link cache")).toHaveCount(0);
   await page.keyboard.press("Shift+H");
+  await selectPrevious(page);
   await componentNode(page, "Create API").hover();
   await page.mouse.wheel(0, 3000);
   const ghost = page.locator('.react-flow [data-change="gone"]').first();
@@ -187,6 +249,7 @@ test("a comparison fits the pane, lists new risks, and is accessible", async ({ 
   await expect(componentNode(page, "Link cache")).toHaveCount(0);
   await expect(savedIndicator(page)).toBeVisible();
   await clickMenuItem(page, "Version history");
+  await selectPrevious(page);
 
   await test.step("large differences fit the pane", async () => {
     const table = pane(page).getByRole("table");

@@ -1,4 +1,3 @@
-import { findDetailChanges } from "./detail-changes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { canvasTables } from "#src/core/design/queries.ts";
 import { compareMetrics } from "./compare-metrics.ts";
@@ -6,6 +5,7 @@ import type { VersionPair } from "./compared-version.ts";
 import { buildComparisonHeadline, type ComparisonHeadline, type NodeChangeCounts } from "./comparison-headline.ts";
 import { findConnectionChanges } from "./connection-changes.ts";
 import { type ChangeLine, type ChangeType, type DesignChange, toChangeLines } from "./design-change.ts";
+import { findDetailChanges } from "./detail-changes.ts";
 import { findJourneyChanges } from "./journey-changes.ts";
 import { findMetadataChanges } from "./metadata-changes.ts";
 import type { MetricComparison } from "./metric-comparison.ts";

@@ -1,4 +1,3 @@
-import type { VersionPair } from "./compared-version.ts";
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
 import { formatMaxThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
@@ -13,6 +12,7 @@ import { estimateDigits, maxCostDigits } from "#src/core/util/precision.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import { compareRisks } from "./compare-risks.ts";
 import { changesTraffic, formatOfferedRate } from "./compared-load.ts";
+import type { VersionPair } from "./compared-version.ts";
 import { type Columns, comparisonRows } from "./comparison-rows.ts";
 import { summarizeLostGuarantees } from "./comparison-text.ts";
 import { findLostGuarantees } from "./guarantees/lost-guarantees.ts";
@@ -38,7 +38,12 @@ export function compareOptions(evaluated: Columns, catalog: Catalog, scope: Scop
   };
 }
 
-function compareOption(before: EvaluatedOption, after: EvaluatedOption, catalog: Catalog, scope: Scope): ComparedOption {
+function compareOption(
+  before: EvaluatedOption,
+  after: EvaluatedOption,
+  catalog: Catalog,
+  scope: Scope,
+): ComparedOption {
   const { name, id = name, skipped = [], note } = after;
   const { headline, changes } = compareDesigns({ before, after, catalog, ...scope });
   const lostGuarantees = findLostGuarantees(before, after.design, catalog);

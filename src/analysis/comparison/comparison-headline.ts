@@ -1,5 +1,3 @@
-import { findDifferences } from "#src/core/design/find-differences.ts";
-import { summarizeChanges } from "./summarize-changes.ts";
 import { excludedComponents } from "#src/analysis/metrics/cost-text.ts";
 import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import {
@@ -19,6 +17,7 @@ import {
 import { overloadedNow } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { findDifferences } from "#src/core/design/find-differences.ts";
 import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -37,6 +36,7 @@ import type { ChangeLine, ChangeType } from "./design-change.ts";
 import type { MetricComparison } from "./metric-comparison.ts";
 import { type JourneyMetric, mostChangedJourney } from "./most-changed-journey.ts";
 import { findSplitConsumers } from "./split-consumers.ts";
+import { summarizeChanges } from "./summarize-changes.ts";
 
 export interface ComparisonHeadline {
   /** The effect of the change, as one sentence without a period. */

@@ -14,7 +14,6 @@ import { addListener } from "#src/core/util/listeners.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { createAnalysisController } from "./analysis-controller.ts";
-import { createTrashAwareSaver } from "./trash-aware-saver.ts";
 import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
 import { createEditController } from "./edit-controller.ts";
@@ -30,6 +29,7 @@ import { recentTextEdits } from "./recent-text-edits.ts";
 import type { ChangeListener, NoticeAction, NoticeTopic, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController } from "./simulation-controller.ts";
+import { createTrashAwareSaver } from "./trash-aware-saver.ts";
 import { historyState } from "./undo-history.ts";
 import { pruneSelection, viewState } from "./view-state.ts";
 

@@ -1,6 +1,6 @@
-import type { SaveState } from "#src/editor/session/session.ts";
 import { X, Zap } from "lucide-react";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
+import type { SaveState } from "#src/editor/session/session.ts";
 import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";

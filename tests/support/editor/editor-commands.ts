@@ -1,43 +1,71 @@
-import { acceptFinding, removeDecisions, setFailureAnswer, setReason } from "#src/core/design/commands/decision-commands.ts";
-import { acceptProposal, removeProposal, renameProposal, saveProposal, setProposalNote } from "#src/analysis/proposals/proposal-commands.ts";
-import { addAnnotation, addImage, updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
-import { addBetween } from "#src/editor/canvas/edges/edge-insertion.ts";
-import { addNode, renameNode, setMonthlyCost, setProduct } from "#src/core/design/commands/node-commands.ts";
-import { addScenario, removeScenario } from "#src/core/design/commands/scenario-commands.ts";
-import { addSimilarJourney, removeJourney, setJourneyOperation, setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-styles.ts";
+import { resizeItem, setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
+import { reverseConnection } from "#src/analysis/editing/drawing/reverse-connection.ts";
+import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
+import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
+import { appendStep, clearSteps, copySteps, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
+import { keepLoad } from "#src/analysis/editing/keep-load.ts";
+import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
+import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
+import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
+import {
+  acceptProposal,
+  removeProposal,
+  renameProposal,
+  saveProposal,
+  setProposalNote,
+} from "#src/analysis/proposals/proposal-commands.ts";
 import { adjustLine } from "#src/core/design/commands/adjust-line.ts";
 import { alignItems, distributeItems } from "#src/core/design/commands/align-items.ts";
 import { allowGuesses } from "#src/core/design/commands/allow-guesses.ts";
-import { appendStep, clearSteps, copySteps, setEdgeSteps } from "#src/analysis/editing/journeys/number-steps.ts";
-import { changeComponentType } from "#src/analysis/inference/change-component-type.ts";
+import { addAnnotation, addImage, updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
+import {
+  acceptFinding,
+  removeDecisions,
+  setFailureAnswer,
+  setReason,
+} from "#src/core/design/commands/decision-commands.ts";
+import { renameDesign, setMetadata, setPrices, setRequirements } from "#src/core/design/commands/design-commands.ts";
 import { connectNodes, renameEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
-import { copyFragment } from "#src/core/design/fragment.ts";
+import {
+  removeEndpoint,
+  removeEntity,
+  setEndpoint,
+  setEntity,
+} from "#src/core/design/commands/edit-entities-and-endpoints.ts";
 import { dropItems, fitContainer, groupItems, setParent } from "#src/core/design/commands/group-commands.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
-import { keepLoad } from "#src/analysis/editing/keep-load.ts";
-import { lockItems, pasteStyle, reorderItems, setStyle } from "#src/core/design/commands/style-commands.ts";
+import {
+  addSimilarJourney,
+  removeJourney,
+  setJourneyOperation,
+  setRate,
+  updateJourney,
+} from "#src/core/design/commands/journey-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
-import { nextId } from "#src/core/design/ids.ts";
-import { reconnectEdge, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
-import { removeEndpoint, removeEntity, setEndpoint, setEntity } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
+import { addNode, renameNode, setMonthlyCost, setProduct } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { renameDesign, setMetadata, setPrices, setRequirements } from "#src/core/design/commands/design-commands.ts";
-import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
 import { resizeContainer } from "#src/core/design/commands/resize-container.ts";
-import { resizeItem, setDescription } from "#src/analysis/editing/drawing/resize-item.ts";
-import { reverseConnection } from "#src/analysis/editing/drawing/reverse-connection.ts";
-import { setDesignCardStyle } from "#src/analysis/editing/drawing/fit-card-styles.ts";
-import { setEdgeParallel } from "#src/analysis/editing/journeys/call-order.ts";
-import { setEdgeSetting, setRange, setSetting, setSettings, setTraits } from "#src/core/design/commands/setting-commands.ts";
+import { reconnectEdge, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
+import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
+import { addScenario, removeScenario } from "#src/core/design/commands/scenario-commands.ts";
 import { setIcon } from "#src/core/design/commands/set-icon.ts";
 import { setLink } from "#src/core/design/commands/set-link.ts";
-import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
+import {
+  setEdgeSetting,
+  setRange,
+  setSetting,
+  setSettings,
+  setTraits,
+} from "#src/core/design/commands/setting-commands.ts";
 import { shiftItems } from "#src/core/design/commands/shift-items.ts";
-import { swapProduct } from "#src/analysis/planning/swap/swap-product.ts";
-import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
-import { kindDirectory as kinds } from "#library/catalog.ts";
+import { lockItems, pasteStyle, reorderItems, setStyle } from "#src/core/design/commands/style-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Journey, TableName } from "#src/core/design/document.ts";
+import { copyFragment } from "#src/core/design/fragment.ts";
+import { nextId } from "#src/core/design/ids.ts";
 import type { Random } from "#src/core/util/random.ts";
+import { addBetween } from "#src/editor/canvas/edges/edge-insertion.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { editText, showText } from "#src/io/live-text/live-text.ts";
 import type { TextView } from "#src/io/live-text/text-view.ts";
@@ -119,7 +147,8 @@ const componentRunners: Readonly<Record<string, CommandRunner>> = {
   setSetting: ({ design, node, count }) => setSetting(design, { id: node.id, key: "instances", value: count, kinds }),
   setSettings: ({ design, node, count }) => setSettings(design, { id: node.id, settings: { latencyMs: count }, kinds }),
   setTraits: ({ design, node }) => setTraits(design, { of: "nodes", id: node.id, traits: { deduplicates: true } }),
-  setRange: ({ design, node }) => setRange(design, { of: "nodes", id: node.id, key: "latencyMs", range: [0.1, 900], kinds }),
+  setRange: ({ design, node }) =>
+    setRange(design, { of: "nodes", id: node.id, key: "latencyMs", range: [0.1, 900], kinds }),
   setReason: ({ design, node }) => setReason(design, { id: node.id, reason: "It's cheaper." }),
   setFailureAnswer: ({ design, node }) =>
     setFailureAnswer(design, { id: node.id, of: "whole", question: "detect", text: "An alert fires." }),

@@ -4,6 +4,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { AnalysisEngine, AnalysisRequest, AnalysisResponse, SavedVersion } from "#src/editor/session/ports.ts";
 import { designWith, followSession, openSession } from "#tests/support/editor/session.ts";
+import { expectStored } from "#tests/support/editor/storage.ts";
+import { openStoredSession, storeDesign } from "#tests/support/editor/stored-session.ts";
 import { createVersionHistory, type VersionHistory } from "./version-history.ts";
 
 /** Analysis engine that responds only when the test tells it to. */
@@ -74,9 +76,11 @@ describe("version history", () => {
   beforeEach(async () => {
     history = open([designWith(), designWith("a", "b"), null, designWith("a")]);
     await settled();
+    void history.versions.select(3);
+    await settled();
   });
 
-  test("starts by comparing the previous version with the current design", () => {
+  test("compares the selected version with the current design", () => {
     const { versions, follower } = history;
     expect(stateOf(versions)).toMatchObject({ selectedRevision: 3, side: "both" });
     expect(stateOf(versions).comparison?.headline.summary).toBe("All components removed");
@@ -100,13 +104,13 @@ describe("version history", () => {
     expect(stateOf(versions).earlier?.nodes.size).toBe(1);
   });
 
-  test("restores a version as one undo step and keeps the design's name", () => {
+  test("restores a version and its design name as one undo step", () => {
     const { versions, live, state } = history;
     live.run("Rename", renameDesign, { name: "Another name" });
     expect(versions.restore()).toBe(true);
     expect([...state().design.nodes.keys()]).toEqual(["a", "b"]);
     expect(state()).toMatchObject({
-      design: { name: "Another name" },
+      design: { name: "Design" },
       undoLabel: expect.stringMatching(/^Restore /),
     });
     live.undo();
@@ -187,12 +191,34 @@ test("version history shows unsaved edits as the current design, and the last sa
   await settled();
   await settled();
   expect(stateOf(versions).versions).toHaveLength(2);
+  expect(await versions.name(null, "For review")).toMatchObject({ message: expect.stringMatching(/isn't saved/) });
+  void versions.select(1);
+  await settled();
   expect(stateOf(versions)).toMatchObject({
     selectedRevision: 1,
     comparison: { headline: { summary: "All components removed" } },
   });
   live.store.setState({ saveState: { state: "saved", atMs: 0 } });
   storage.writeError = null;
+  await live.close();
+});
+
+test("version history opens on the current design, and names it with the edits that aren't saved yet", async () => {
+  const { storage, id } = await storeDesign(designWith("a"));
+  const live = await openStoredSession({ storage, id });
+  live.run("Rename", renameDesign, { name: "Before opening" });
+  const viewer = followSession(live.getStored(), "now").session;
+  const versions = createVersionHistory({ live, viewer, storage, engine: new ManualEngine(), clock: { nowMs: () => 0 } });
+  await expect.poll(() => stateOf(versions).versions?.length).toBe(2);
+  expect(stateOf(versions).selectedRevision).toBeNull();
+
+  live.run("Rename", renameDesign, { name: "After opening" });
+  expect(await versions.name(null, "For review")).toBeNull();
+  const named = expectStored(await storage.snapshots(id)).filter(({ name }) => name !== null);
+  expect(named).toMatchObject([{ revision: 3, name: "For review" }]);
+  expect(expectStored(await storage.loadSnapshot(id, 3))).toEqual(viewer.getStored());
+  expect(stateOf(versions).versions?.map(({ name }) => name)).toEqual(["For review", null, null]);
+  versions.close();
   await live.close();
 });
 

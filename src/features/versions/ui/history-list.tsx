@@ -1,5 +1,6 @@
 import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from "react";
+import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
 import { maxThroughputOf, throughputDigits } from "#src/analysis/metrics/headline-metrics.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
@@ -11,7 +12,6 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { formatRelativeDay, formatTimeOfDay, formatTimestamp } from "#src/features/versions/state/format-timestamp.ts";
 import { groupSaves, rowKey } from "#src/features/versions/state/group-saves.ts";
 import type { Version } from "#src/features/versions/state/version-history.ts";
-import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
 import styles from "./versions.module.css";
 import { useVersions, useVersionsContext } from "./versions-context.ts";
 

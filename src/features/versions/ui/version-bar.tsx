@@ -1,10 +1,10 @@
-import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
-import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Undo2 } from "lucide-react";
 import { useStore } from "zustand";
+import { summarizeChanges } from "#src/analysis/comparison/summarize-changes.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import type { ShownSide } from "#src/features/versions/state/version-history.ts";
 import { ChangeIcon } from "./change-icon.tsx";
 import styles from "./versions.module.css";
