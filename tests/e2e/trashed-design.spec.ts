@@ -5,7 +5,6 @@ import {
   designName,
   openTemplate,
   renameDesign,
-  runCommand,
   storedDesign,
   storedDesigns,
 } from "./support/editor.ts";
@@ -59,7 +58,7 @@ test("a trashed design opens with Restore, and can't be edited until then", asyn
   });
 
   await test.step("the text pane", async () => {
-    await runCommand(page, "Edit as text");
+    await page.keyboard.press("Control+e");
     const text = page.locator("[data-text-editor] .cm-content");
     await text.click();
     await page.keyboard.type("zebra");

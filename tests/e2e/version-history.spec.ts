@@ -6,7 +6,6 @@ import {
   designName,
   openTemplate,
   renameDesign,
-  runCommand,
   savedIndicator,
   storedDesign,
   storedDesigns,
@@ -127,7 +126,7 @@ test("a name goes on the design on screen, which can be restored after any edit"
 
   await test.step("after an edit that changes only the drawing", async () => {
     await componentNode(page, "Link cache").click();
-    await runCommand(page, "Lock");
+    await page.keyboard.press("Control+Shift+L");
     await clickMenuItem(page, "Version history");
     await version(page, /^For review/).check();
     const summary = "Link cache: lock changed";

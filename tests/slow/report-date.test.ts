@@ -6,7 +6,7 @@ const timeZones = ["Pacific/Kiritimati", "Etc/GMT+12"];
 
 function printReport(timeZone: string, sourceDateEpoch = ""): string {
   const env = { ...process.env, TZ: timeZone, SOURCE_DATE_EPOCH: sourceDateEpoch };
-  return runCli(["report", "-"], { env, input: "web 10/s -> api" }).stdout;
+  return runCli(["report", "-", "--out", "-"], { env, input: "web 10/s -> api" }).stdout;
 }
 
 test.each(timeZones)("a report has the local date in %s", (timeZone) => {

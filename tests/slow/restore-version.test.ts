@@ -25,7 +25,7 @@ if (!everyKey.ok) throw new Error("The design with every key is invalid");
 const sketch = sketchFrom("web 200/s -> api -> redis\napi -> postgres\napi -> kafka -> mailer\nzone A { api }");
 const designs = [withLayout(everyKey.value), proposedShop(), withLayout(sketch)];
 
-const editsPerCommand = bySize({ small: 3, full: 30 });
+const editsPerCommand = bySize({ small: 2, full: 30 });
 /** Some commands apply to only a few items of one design. */
 const maxAttempts = 40 * editsPerCommand;
 

@@ -258,7 +258,10 @@ const sessionCommands: Readonly<Record<string, EditorCommand>> = {
       const { from, to, insert } = randomTextEdit(view, random);
       return view.text.slice(0, from) + insert + view.text.slice(to);
     }),
-  addView: (session, random) => addView(session, { members: [pickTargets(session.getDesign(), random).node.id] }),
+  addView(session, random) {
+    const { node } = pickTargets(session.getDesign(), random);
+    addView(session, { name: "Detail", members: [node.id] });
+  },
   undo: (session) => session.undo(),
 };
 
