@@ -47,6 +47,7 @@ async function expectRestorable(live: Session, { storage, id }: StoredDesign, pr
     vi.waitUntil(read, { interval: 1, timeout: 10_000 });
 
   const { revision } = await waitFor(() => getState().versions?.[1]);
+  expect(await storage.loadSnapshot(id, revision)).not.toHaveProperty("problem.problems");
   void history.select(revision);
   const comparison = await waitFor(() => getState().comparison);
   await history.loadChanges(1);
