@@ -124,7 +124,7 @@ test("a name goes on the design on screen, which can be restored after any edit"
     await expect.poll(async () => (await storedDesigns(page))[0]?.text).toBe(named);
   }
 
-  await test.step("after an edit that changes only the drawing", async () => {
+  await test.step("after an edit that the analysis ignores", async () => {
     await componentNode(page, "Link cache").click();
     await page.keyboard.press("Control+Shift+L");
     await clickMenuItem(page, "Version history");

@@ -17,7 +17,6 @@ import {
 import { overloadedNow } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { findDifferences } from "#src/core/design/find-differences.ts";
 import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -33,6 +32,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { changesTraffic, failsAtLoad, formatOfferedRate, loadVerdict } from "./compared-load.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ChangeLine, ChangeType } from "./design-change.ts";
+import { findDifferences } from "./find-differences.ts";
 import type { MetricComparison } from "./metric-comparison.ts";
 import { type JourneyMetric, mostChangedJourney } from "./most-changed-journey.ts";
 import { findSplitConsumers } from "./split-consumers.ts";

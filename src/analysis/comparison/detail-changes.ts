@@ -1,5 +1,4 @@
 import type { Design } from "#src/core/design/document.ts";
-import { type Difference, findDifferences } from "#src/core/design/find-differences.ts";
 import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { boxStyleFields, lineStyleFields } from "#src/core/design/style/style-schema.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
@@ -7,6 +6,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
 import type { VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
+import { type Difference, findDifferences } from "./find-differences.ts";
 import { noteName } from "./metadata-changes.ts";
 
 type Labels = ReadonlyMap<string, string>;

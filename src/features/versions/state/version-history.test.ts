@@ -208,7 +208,13 @@ test("version history opens on the current design, and names it with the edits t
   const live = await openStoredSession({ storage, id });
   live.run("Rename", renameDesign, { name: "Before opening" });
   const viewer = followSession(live.getStored(), "now").session;
-  const versions = createVersionHistory({ live, viewer, storage, engine: new ManualEngine(), clock: { nowMs: () => 0 } });
+  const versions = createVersionHistory({
+    live,
+    viewer,
+    storage,
+    engine: new ManualEngine(),
+    clock: { nowMs: () => 0 },
+  });
   await expect.poll(() => stateOf(versions).versions?.length).toBe(2);
   expect(stateOf(versions).selectedRevision).toBeNull();
 

@@ -3,11 +3,11 @@ import { catalog } from "#library/catalog.ts";
 import { compareDesigns, type DesignComparison, describeChanges } from "#src/analysis/comparison/compare-designs.ts";
 import { compareOptions } from "#src/analysis/comparison/compare-options.ts";
 import type { ChangeLine } from "#src/analysis/comparison/design-change.ts";
+import { findDifferences } from "#src/analysis/comparison/find-differences.ts";
 import type { EvaluatedOption, OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { withCurrentProducts } from "#src/analysis/inference/current-products.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { findDifferences } from "#src/core/design/find-differences.ts";
 import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type {

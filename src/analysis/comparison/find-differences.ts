@@ -1,8 +1,8 @@
+import type { Design, JsonValue } from "#src/core/design/document.ts";
+import { designToValue } from "#src/core/design/file/print-design-file.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { Design, JsonValue } from "./document.ts";
-import { designToValue } from "./file/print-design-file.ts";
-import { isPlainRecord } from "./json-value.ts";
 
 export interface Difference {
   /** A top-level key of the design file, such as `nodes` or `cardStyle`. */
