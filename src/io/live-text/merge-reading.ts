@@ -8,6 +8,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { removeOutdatedTitles } from "#src/core/design/commands/remove-outdated-titles.ts";
+import { renameGeneratedViews } from "#src/core/design/commands/rename-generated-views.ts";
 import { reparentItem } from "#src/core/design/commands/reparent-item.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";
@@ -108,7 +109,7 @@ export const mergeReading: Command<MergeArgs> = (original, args) => {
     ...(isReordered(edges) && { edges: inTextOrder(draft.edges, after.edges) }),
     ...(isReordered(journeys) && { journeys: inTextOrder(draft.journeys, after.journeys) }),
   });
-  const edited = removeOutdatedTitles(base, merged);
+  const edited = removeOutdatedTitles(base, renameGeneratedViews(base, merged));
   // In a file, a block lists all of its calls, whatever was added later.
   const inferred = isLiteral ? updateGuesses(original, withoutMarks(edited)) : deriveCalls(original, edited);
   const design = clearReplacedRates(base, inferred, after);

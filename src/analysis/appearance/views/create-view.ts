@@ -4,9 +4,9 @@ import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyLabel, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
 import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
+import { callersPrefix, viewNameFor } from "#src/core/design/views/generated-name.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { diagramOf, withDiagramLayout } from "./view-diagram.ts";
 import { shownNodeIds, withNeighbors } from "./view-members.ts";
@@ -17,14 +17,12 @@ export type ViewSubject = Omit<View, "id"> & { readonly name: string };
 /** Returns an unsaved view with an unused ID and name, laid out to fit `target`. */
 export function createView(design: Design, subject: ViewSubject, target?: Size): View {
   const name = unusedName(subject.name.slice(0, limits.labelLength - 4), namesIn(design.views));
-  const view = { ...subject, id: nextId(design, `view ${name}`), name };
+  const view = { ...subject, id: nextId(design, "view"), name };
   return withDiagramLayout(design, view, diagramOf(design, view, target));
 }
 
 export function selectionSubject(design: Design, members: readonly string[]): ViewSubject {
-  const names = nodeNames(design, members);
-  const name = names.length > 2 ? `${names[0]} and ${formatCount(names.length - 1)} more` : names.join(" and ");
-  return { name: name || "View", members };
+  return { name: viewNameFor(nodeNames(design, members)), members };
 }
 
 export function neighborsSubject(design: Design, ids: readonly string[]): ViewSubject {
@@ -69,7 +67,7 @@ export function questionSubject(design: Design, scenario: Scenario): ViewSubject
     ({ target = "" }) => design.edges.get(target)?.target ?? design.nodes.get(target)?.id ?? [],
   );
   return {
-    name: targets.length > 0 ? `Callers of ${selectionSubject(design, unique(targets)).name}` : "Impact",
+    name: targets.length > 0 ? callersPrefix + selectionSubject(design, unique(targets)).name : "Impact",
     members: members.length > 0 ? unique(members) : all,
     scenario: scenario.id,
   };
