@@ -57,7 +57,7 @@ test("concurrent holders, keys, and uses all stay, and undo removes only its own
 
 test("a holder's new ID also applies to its shard key", () => {
   const held = applyCommand(shop, setShardKey, { entity, store: "redis", key: { field: "id" } });
-  const order = replaceIds(held, "nodes", new Map([["redis", "old"]])).entities.get("order");
+  const order = replaceIds(held, ["nodes"], new Map([["redis", "old"]])).entities.get("order");
   expect(order).toMatchObject({ otherStores: ["old"], shardKeys: { old: { field: "id" } } });
 });
 

@@ -102,7 +102,7 @@ function withNewIds(change: ProposedChange, table: ProposedTable, newIds: Readon
     name,
     indexById(recordsIn(change, name).flatMap(({ after }) => after ?? [])),
   ]);
-  const replaced = replaceIds({ ...emptyDesign(), ...Object.fromEntries(afterTables) }, table, newIds);
+  const replaced = replaceIds({ ...emptyDesign(), ...Object.fromEntries(afterTables) }, [table], newIds);
   const replace = (id: string): string => newIds.get(id) ?? id;
   const renamed = proposedTables.reduce((result, name) => {
     const records = recordsIn(change, name).map((record) => {

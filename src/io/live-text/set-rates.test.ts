@@ -237,7 +237,7 @@ users reads 700/s from menu service`);
     const id = cell.serviceId;
     expect(showText(edit(design, renameNode, { id, name: "Order API" })).text).toContain("writes 40/s to Order API");
     expect(showText(edit(design, removeItems, { ids: [id], children: "lift" })).text).not.toContain("40/s");
-    const { journeys } = replaceIds(design, "nodes", new Map([[id, "new"]]));
+    const { journeys } = replaceIds(design, ["nodes"], new Map([[id, "new"]]));
     expect(journeys.get("shoppers-writes")?.serviceRates).toEqual({ new: 40 });
   });
 

@@ -117,7 +117,7 @@ function releaseIds(full: FullDesign, table: TableName, ids: ReadonlySet<string>
   const items = full.items.map((item) =>
     item.table === table ? { ...item, id: newIds.get(item.id) ?? item.id } : item,
   );
-  return { design: replaceIds(full.design, table, newIds), items };
+  return { design: replaceIds(full.design, [table], newIds), items };
 }
 
 /** Forgets the oldest items until the rest fit. */

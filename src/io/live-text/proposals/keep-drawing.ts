@@ -59,7 +59,7 @@ export function matchTyped(current: Design, earlier: Design, typed: Design): Des
       else if (match.id !== item.id) newIds.set(item.id, match.id);
     }
     design = withoutItems(design, missing);
-    if (newIds.size > 0) design = replaceIds(design, table, newIds);
+    if (newIds.size > 0) design = replaceIds(design, [table], newIds);
   }
   return design;
 }
