@@ -131,7 +131,7 @@ export const report: typeof Promised.report = async (
 };
 
 export const draw: typeof Promised.draw = (file, options = {}) =>
-  embedFontFrom(drawDesign(selectDesign(file, options), options, true), readInterFiles);
+  embedFontFrom(drawDesign(selectDesign(file, options), options), readInterFiles);
 
 export const kinds: typeof Promised.kinds = () => structuredClone([...catalog.values()].map(serializeKind));
 

@@ -7,12 +7,14 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { definedFields, findById, runToEnd } from "#src/core/util/collections.ts";
+import { embedInSvg } from "#src/io/embedded-design.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
 import { defaultBackground, imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { proposalImage } from "#src/io/svg/proposal-image.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
 import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { throwInvalidValue } from "./design-error.ts";
+import { embeddedFileOf } from "./embedded-file.ts";
 import { findFocusDiagram, findViewDiagram } from "./find-diagram.ts";
 import { journeySequence } from "./journey-sequence.ts";
 import { analysisOf } from "./results.ts";
@@ -27,8 +29,14 @@ function focusedJourney(design: Design, report: RoutingReport): Required<RenderO
   return { name: journeyLabel(design, journey.id), isWrite: journey.operation === "write", path: journeySteps(flow) };
 }
 
-/** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */
-export function drawDesign(design: Design, options: DrawOptions, withSource: boolean): string {
+/** Analyzes a design and renders it as SVG, with the design embedded on request. */
+export function drawDesign(design: Design, options: DrawOptions): string {
+  const designFile = embeddedFileOf(design, options);
+  const svg = drawImage(design, options);
+  return designFile === undefined ? svg : embedInSvg(svg, designFile);
+}
+
+function drawImage(design: Design, options: DrawOptions): string {
   const {
     theme = "light",
     background = defaultBackground(theme),
@@ -50,7 +58,7 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
   const conflict = journey !== undefined && legend ? "legend" : other;
   if (conflict) throwInvalidValue(subject, `can't be combined with ${conflict}`, "only one of them");
   if (journey !== undefined) {
-    const style = { theme, background, title, logos: allLogos, withSource, showMetrics: hasTraffic(design) };
+    const style = { theme, background, title, logos: allLogos, showMetrics: hasTraffic(design) };
     const solved = analysisOf(design, options, { withFlows: true });
     return renderJourneySvg(design, journeySequence(design, journey, solved), {
       ...style,
@@ -64,7 +72,6 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
   const { changes, caption = "" } = proposalImage(stored, proposal?.id ?? null, catalog);
   return renderSvg(diagram, catalog, report, {
     changes,
-    source: stored,
     answers: diagram.shown?.view.scenario ? runToEnd(answerSaved(state, false)) : undefined,
     journey: focus === undefined ? null : focusedJourney(diagram, report),
     theme,
@@ -74,6 +81,5 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
     fitsColumn: true,
     hasAllNumbers: allNumbers,
     logos: allLogos,
-    withSource,
   });
 }

@@ -10,7 +10,7 @@ const [journey = { id: "", source: "" }] = [...design.journeys.values()]
   .slice(-1);
 
 const textsOf = (focus: string, source = design): readonly string[] =>
-  [...drawDesign(source, { focus }, false).matchAll(/>([^<>\n]+)</g)].map(([, text = ""]) => text);
+  [...drawDesign(source, { focus }).matchAll(/>([^<>\n]+)</g)].map(([, text = ""]) => text);
 const namesIn = (texts: readonly string[]) =>
   [...design.nodes.values()].flatMap(({ name = "" }) => (texts.includes(name) ? name : [])).sort();
 

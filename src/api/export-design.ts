@@ -54,12 +54,13 @@ export async function listOmissions(design: Design, extension: string, view?: st
 }
 
 function createWriter({ title, needs = "", write }: Format): Writer {
-  return async (design, { table = "parts", load = 1, scenario, view }) => {
+  return async (design, { table = "parts", load = 1, scenario, view, embedDesign }) => {
     const exportInput = {
       design,
       table,
       diagrams: diagramsOf(design, view),
       logos: allLogos,
+      embedDesign,
       // A getter, because only some formats need the analysis report.
       get report() {
         const prepared = prepareWithScenario(design, scenario);
@@ -86,6 +87,11 @@ const writers: Readonly<Record<string, Writer>> = {
 export const exportExtensions: readonly string[] = Object.keys(writers);
 export const sequenceExtensions: readonly string[] = [".mmd", ".svg", ".png"];
 
+const embeddingExtensions: readonly string[] = [
+  ...[".svg", ".png", ".html", ".pdf"],
+  ...formats.filter(({ canEmbedDesign }) => canEmbedDesign).map(extensionOf),
+];
+
 /** Writes a design in the format that a file extension selects. */
 export function exportDesign(
   design: Design,
@@ -93,7 +99,9 @@ export function exportDesign(
   options: ExportOptions,
   renderers: Renderers,
 ): Content | Promise<Content> {
-  const { journey } = options;
+  const { journey, embedDesign } = options;
+  if (embedDesign && !embeddingExtensions.includes(extension))
+    throwInvalidValue("embedDesign", `doesn't apply to ${extension}`, embeddingExtensions.join(", "));
   if (journey !== undefined && extension === ".mmd") {
     const report = analysisOf(design, options, { withFlows: true });
     return writeMermaidSequence(design, journeySequence(design, journey, report));

@@ -5,6 +5,7 @@ import type { Design, Scenario } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { indexById } from "#src/core/util/collections.ts";
+import { printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { drawDesign } from "./draw-design.ts";
@@ -24,14 +25,14 @@ const design: Design = {
   ]),
 };
 
-const draw = (view: string): string => drawDesign(design, { view, allNumbers: true }, false);
+const draw = (view: string): string => drawDesign(design, { view, allNumbers: true });
 const write = async (extension: string, options: ExportOptions = {}): Promise<string> =>
   String(await exportDesign(design, extension, options, { renderImage: async () => "", writePdf: async () => "" }));
 const pagesOf = (xml: string): readonly string[] => xml.match(/<diagram .*?<\/diagram>/gs) ?? [];
 
 function expectWholeDesign(text: string): void {
   const read = openFile("a", new TextEncoder().encode(text), kindDirectory);
-  expect(read.ok && printDesignFile(read.value)).toBe(printDesignFile(design));
+  expect(read.ok && printDesignFile(read.value)).toBe(printEmbeddedDesign(design));
 }
 
 test("draws a view with its title, notes, outside connections, and the traffic of a hidden client", () => {
@@ -40,12 +41,12 @@ test("draws a view with its title, notes, outside connections, and the traffic o
     expect(svg).toContain(text);
   expect(svg).toMatch(/Cart,[^<]* 100\sreq\/s/);
   expect(svg).not.toMatch(/>(?:Shoppers|Mailer|Store)</);
-  expectWholeDesign(drawDesign(design, { view: "v1" }, true));
+  expectWholeDesign(drawDesign(design, { view: "v1", embedDesign: true }));
 });
 
 test("a collapsed group counts the traffic from outside the view", () => {
   const view: View = { id: "v", members: ["backend"], nodes: [{ id: "backend", collapsed: true }] };
-  expect(drawDesign({ ...model, views: indexById([view]) }, { view: "v" }, false)).toMatch(/100\sreq\/s in/);
+  expect(drawDesign({ ...model, views: indexById([view]) }, { view: "v" })).toMatch(/100\sreq\/s in/);
 });
 
 test("a view names a hidden bottleneck, and a group's card counts its hidden members and held-back demand", () => {
@@ -53,7 +54,7 @@ test("a view names a hidden bottleneck, and a group's card counts its hidden mem
     "Shoppers (client) 90000/s -> Front (service) x1 -> Cart (service)\nBackend { Cart -> Store }",
   );
   const view: View = { id: "v", members: ["cart"], nodes: [{ id: "backend", collapsed: true }] };
-  const svg = drawDesign({ ...overloaded, views: indexById([view]) }, { view: "v" }, false);
+  const svg = drawDesign({ ...overloaded, views: indexById([view]) }, { view: "v" });
   expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/hidden\s+bottleneck:\s+Front/);
   expect(svg).toMatch(/1 of 2\scomponents/);
   expect(svg).toMatch(/90(?:,000|k)\sreq\/s in/);
@@ -61,14 +62,14 @@ test("a view names a hidden bottleneck, and a group's card counts its hidden mem
 
 test("finds a view by name or ID in any letter case, and lists the choices otherwise", () => {
   expect(draw("ORDER EVENTS")).toBe(draw("V1"));
-  expect(draw("everything")).toBe(drawDesign(model, { allNumbers: true }, false));
+  expect(draw("everything")).toBe(drawDesign(model, { allNumbers: true }));
   expect(draw("empty")).not.toMatch(/NaN|Infinity/);
   expect(() => draw("billing")).toThrow('"Everything", "Order events", "Empty"');
-  expect(() => drawDesign(design, { view: "v1", focus: "cart" }, false)).toThrow("can't be combined with view");
+  expect(() => drawDesign(design, { view: "v1", focus: "cart" })).toThrow("can't be combined with view");
 });
 
 test("a draw.io file has a page per view, and imports whole in any page order", async () => {
-  const xml = await write(".drawio");
+  const xml = await write(".drawio", { embedDesign: true });
   const pages = pagesOf(xml);
   expect(pages.map((page) => /name="(.*?)"/.exec(page)?.[1])).toEqual(["Everything", "Order events", "Empty"]);
   expect(pages[1]?.match(/edge="1"/g)).toHaveLength(1);
@@ -78,9 +79,24 @@ test("a draw.io file has a page per view, and imports whole in any page order", 
 });
 
 test.each(["v1", "Everything"])("a draw.io file of only %s imports whole", async (view) => {
-  const xml = await write(".drawio", { view });
+  const xml = await write(".drawio", { view, embedDesign: true });
   expect(pagesOf(xml)).toHaveLength(1);
   expectWholeDesign(xml);
+});
+
+test.each([".drawio", ".excalidraw"])("a %s file without the design imports as a drawing", async (extension) => {
+  const text = await write(extension);
+  expect(text).not.toMatch(/plimsoll(?:File)?"?[=:]/);
+  const read = openFile(`a${extension}`, new TextEncoder().encode(text), kindDirectory);
+  const { nodes, edges } = read.ok ? read.value : expect.unreachable();
+  expect([...nodes.values()].map(({ name }) => name).sort()).toEqual(
+    [...design.nodes.values()].map(({ name }) => name).sort(),
+  );
+  expect(edges.size).toBe(design.edges.size);
+});
+
+test("refuses to embed the design in a format that can't have it", async () => {
+  await expect(write(".mmd", { embedDesign: true })).rejects.toThrow("doesn't apply to .mmd");
 });
 
 test("a report ends with the views that have content", async () => {
@@ -88,7 +104,7 @@ test("a report ends with the views that have content", async () => {
   expect(main).toContain("## Assumptions");
   expect(views).toEqual([expect.stringMatching(/^Order events.*mermaid.*Kafka.*Cart/s)]);
   expect(views[0]).not.toContain("Mailer");
-  expectWholeDesign(await write(".html"));
+  expectWholeDesign(await write(".html", { embedDesign: true }));
 });
 
 test("an edit keeps the views, without the components that it removes", () => {
@@ -99,7 +115,7 @@ test("an edit keeps the views, without the components that it removes", () => {
 test("an image of a question's view shows its answer", () => {
   const scenarios = indexById<Scenario>([{ id: "q", effects: [{ type: "down", target: "store", forMs: 60_000 }] }]);
   const views = indexById<View>([{ id: "v", members: ["cart", "store"], scenario: "q" }]);
-  const svg = drawDesign({ ...model, scenarios, views }, { view: "v" }, false);
+  const svg = drawDesign({ ...model, scenarios, views }, { view: "v" });
   expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/What\s+if:\s+Store/);
   expect(svg).toContain(">Down<");
 });

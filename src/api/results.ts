@@ -22,9 +22,10 @@ import type { ReportContext } from "#src/io/report/report-context.ts";
 import { proposalGroups } from "#src/io/report/sections/proposals.ts";
 import { scalingOmission } from "#src/io/report/sections/scaling.ts";
 import { unwrapOrThrow } from "./design-error.ts";
+import { embeddedFileOf } from "./embedded-file.ts";
 import { originOf } from "./select-proposal.ts";
 import { solvedStateOf } from "./solved-state.ts";
-import type { Circumstances, Consequences } from "./types.ts";
+import type { Circumstances, Consequences, EmbedOption } from "./types.ts";
 
 export const planFormat = { format: "plimsoll-plan", version: 1 } as const;
 
@@ -42,12 +43,18 @@ const MAX_REPORTED_OUTAGES = 500;
 /** Runs a slow analysis. The CLI passes a function that shows `label` with the progress. */
 type RunTask = <Output>(label: string, work: Generator<Progress, Output, undefined>) => Output;
 
+interface ReportRequest extends Circumstances, EmbedOption {
+  readonly date: string;
+  readonly full?: boolean;
+}
+
 /** Computes what a report shows. Only the full report needs outages, guess trials, the load curve, and a plan. */
 export function reportContextOf(
   design: Design,
-  { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
+  options: ReportRequest,
   run: RunTask = (_, work) => runToEnd(work),
 ): ReportContext {
+  const { load = 1, scenario, date, full = false } = options;
   const state = solvedStateOf(design, { load, ...definedFields({ scenario }) }, { pathsOf: [], withFlows: true });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
@@ -55,6 +62,7 @@ export function reportContextOf(
   const context: ReportContext = {
     design,
     stored,
+    designFile: embeddedFileOf(design, options),
     proposal,
     catalog,
     report: withOfferedFixes(report, full ? offeredFixes(state, report) : {}),

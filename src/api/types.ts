@@ -43,9 +43,10 @@ export declare function readLoadTest(content: string | Uint8Array): readonly Loa
 export declare function report(
   design: Design,
   options: Circumstances &
-    ProposalOption & { as: "markdown" | "html"; date?: string; full?: boolean; paper?: "a4" | "letter" },
+    ProposalOption &
+    EmbedOption & { as: "markdown" | "html"; date?: string; full?: boolean; paper?: "a4" | "letter" },
 ): Promise<string>;
-/** Renders the diagram as an SVG with the design embedded. */
+/** Renders the diagram as an SVG. */
 export declare function draw(design: Design, options?: DrawOptions): string;
 /** Lists the component types, like `catalog --json`. */
 export declare function kinds(): readonly Kind[];
@@ -121,6 +122,14 @@ export interface ProposalOption {
   readonly proposal?: string;
 }
 
+export interface EmbedOption {
+  /**
+   * Embeds the design, so that Plimsoll can open the output. It has what a view hides, and all notes and
+   * rationale, but only the selected proposal. Default false.
+   */
+  readonly embedDesign?: boolean;
+}
+
 export interface AnalyzeOptions extends Circumstances {
   /** Whether auto-sized counts follow `load`. By default, they stay as they are at peak load. */
   readonly scale?: boolean;
@@ -156,7 +165,7 @@ export interface PlanOptions extends ProposalOption {
   readonly steps?: boolean;
 }
 
-export interface DrawOptions extends Circumstances, ProposalOption {
+export interface DrawOptions extends Circumstances, ProposalOption, EmbedOption {
   /** Default "light". */
   readonly theme?: "light" | "dark";
   /** Default "white", or "canvas" in the dark theme. "canvas" is the theme's canvas color. */

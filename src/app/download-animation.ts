@@ -38,7 +38,6 @@ export async function downloadAnimation(session: Session): Promise<void> {
     theme,
     hasBlankMetrics: true,
     journey: null,
-    withSource: false,
     isSketch: false,
     logos: await loadLogos(design),
   });

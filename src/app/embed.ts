@@ -100,12 +100,11 @@ async function render(stored: Design, data: string, shown: Shown, isRetry: boole
   if (response?.type === "failure") return { summary: `${name}. ${response.message}`, hasFailed: true };
   const report = response !== null && "report" in response ? response.report : null;
   if (report === null && !isSketch) return { summary: `${name} can't be analyzed in its current state.` };
-  const marked = { changes, source: stored };
-  const options = { theme: "page", logos, isExpanded, isSketch, withSource: true, ...marked } as const;
+  const options = { theme: "page", logos, isExpanded, isSketch, changes } as const;
   const image =
     report === null
       ? { svg: renderSvg(diagram, catalog, null, options), alt: name }
-      : buildReportDiagram({ design: diagram, catalog, report, logos }, name, isExpanded, marked);
+      : buildReportDiagram({ design: diagram, catalog, report, logos }, name, isExpanded, changes);
   const svg = await toStandaloneSvg({ svg: withoutLinks(image.svg) });
   return {
     summary: report === null ? name : `${name}. ${verdictOf({ design, report })}`,

@@ -1,4 +1,5 @@
 import { exportDesign, exportExtensions, listOmissions, sequenceExtensions } from "#src/api/export-design.ts";
+import type { EmbedOption } from "#src/api/types.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { TableName } from "#src/io/formats/formats.ts";
 import { InvalidInputError } from "./cli-errors.ts";
@@ -10,7 +11,7 @@ import { printToStderr, STDIO_PATH } from "./standard-streams.ts";
 import { writeDesign } from "./write-design.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
 
-interface ConvertOptions extends ImportFlags {
+interface ConvertOptions extends ImportFlags, EmbedOption {
   readonly to?: string;
   readonly journey?: string;
   readonly table: TableName;
@@ -24,7 +25,7 @@ interface ConvertOptions extends ImportFlags {
 export async function convert(
   input: string,
   output: string,
-  { to, table, journey, force = false, ...flags }: ConvertOptions,
+  { to, table, journey, embedDesign, force = false, ...flags }: ConvertOptions,
 ): Promise<void> {
   const name = to === undefined ? output.replace(/\.yml$/i, ".yaml") : `.${to}`;
   const extension = journey !== undefined && name === STDIO_PATH ? ".mmd" : requireExtension(name, exportExtensions);
@@ -34,7 +35,7 @@ export async function convert(
     ]);
   const content = await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, async (design) => {
     for (const omission of await listOmissions(design, extension)) printToStderr(`${input}: ${omission}`);
-    return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
+    return exportDesign(design, extension, definedFields({ table, journey, embedDesign }), { renderImage, writePdf });
   });
   if (extension === ".json" && typeof content === "string") writeDesign(flags.update ?? input, output, content, force);
   else writeOutput(output, content, force);

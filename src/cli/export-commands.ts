@@ -13,6 +13,9 @@ import {
 } from "./option-values.ts";
 import { print } from "./standard-streams.ts";
 
+const embedDesignOption = (): Option =>
+  new Option("--embed-design", "embed the design, with what a view hides, so that Plimsoll can open the output");
+
 /** Adds the export and integration commands. Each one is imported lazily to keep startup fast. */
 export function addExportCommands(root: Command): void {
   root
@@ -28,6 +31,7 @@ export function addExportCommands(root: Command): void {
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--date <date>", "report date, as YYYY-MM-DD (default: SOURCE_DATE_EPOCH, or today)", parseDateOption)
     .option("--full", "add a 100× scaling plan, failure analysis, every setting, and other details")
+    .addOption(embedDesignOption())
     .addOption(paperOption())
     .addOption(fontOption())
     .option("--force", "overwrite an existing file")
@@ -53,6 +57,7 @@ export function addExportCommands(root: Command): void {
     )
     .option("--all-numbers", "also label every connection with its rate")
     .option("--legend", "add a legend of the styles that the diagram uses")
+    .addOption(embedDesignOption())
     .addOption(new Option("--scale <factor>", "scale factor for PNG output").choices(["1", "2", "3"]).default("2"))
     .addOption(fontOption())
     .option(
@@ -80,6 +85,7 @@ export function addExportCommands(root: Command): void {
         "write a journey as a sequence diagram in .mmd, .svg, or .png (name or ID)",
       ).conflicts("table"),
     )
+    .addOption(embedDesignOption())
     .addHelpText(
       "after",
       formats

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { currentWording } from "#src/io/live-text/current-wording.ts";
-import { packDesign } from "#src/io/share-link/link.ts";
+import { packDesignFile } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { serve } from "#src/server/serve.mjs";
 import { exitWithParent } from "#src/server/startup.mjs";
@@ -26,7 +26,7 @@ export async function open(file: string | undefined, options: OpenOptions): Prom
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
   const watched = options.watch && (await watchFile(file));
   const design = file === undefined || watched ? null : await readDesign(file, options);
-  const fragment = design === null ? "" : sharedHash + packDesign(design, "", currentWording(design));
+  const fragment = design === null ? "" : sharedHash + packDesignFile(design, currentWording(design));
   if (fragment.length > MAX_URL_LENGTH)
     throw new InvalidInputError([
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,

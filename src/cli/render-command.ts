@@ -1,9 +1,8 @@
 import { drawDesign } from "#src/api/draw-design.ts";
-import { originOf } from "#src/api/select-proposal.ts";
 import type { DrawOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
-import { embedInPng } from "#src/io/png-design.ts";
+import { readFromSvg } from "#src/io/embedded-design.ts";
+import { tagPng } from "#src/io/png-design.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
@@ -29,15 +28,15 @@ export async function render(
   );
 }
 
-/** Renders the diagram as an SVG or PNG with the design embedded, or as a one-page PDF. */
+/** Renders the diagram as an SVG, a PNG, or a one-page PDF. */
 export async function renderImage(
   design: Design,
   extension: ".svg" | ".png" | ".pdf",
   options: RenderOptions = {},
 ): Promise<string | Uint8Array> {
   const { scale = "2", font, withoutFont = false } = options;
-  const svg = drawDesign(design, options, extension === ".svg");
+  const svg = drawDesign(design, options);
   if (extension === ".pdf") return writeImagePdf(svg, font);
   if (extension === ".svg") return withoutFont ? svg : embedFont(svg);
-  return embedInPng(await writePng(svg, Number(scale), font), printOutgoingDesign(originOf(design).stored));
+  return tagPng(await writePng(svg, Number(scale), font), readFromSvg(svg));
 }

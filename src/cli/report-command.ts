@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { today } from "#src/api/options.ts";
 import { reportContextOf } from "#src/api/results.ts";
-import type { Circumstances } from "#src/api/types.ts";
+import type { Circumstances, EmbedOption } from "#src/api/types.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
@@ -11,7 +11,7 @@ import { skipWasmOptimization } from "./tune-v8.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { assertNoneExist, requireExtension } from "./write-output.ts";
 
-interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
+interface ReportOptions extends Circumstances, EmbedOption, DocumentOptions, ImportFlags {
   readonly out: string;
   readonly date?: string;
   readonly full?: boolean;

@@ -1,4 +1,5 @@
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { editableFiles } from "./embedded-design.ts";
 
 export interface FileText {
   readonly text: string;
@@ -89,7 +90,7 @@ function tryDecode(decode: Decoder, bytes: Uint8Array): string | null {
 
 const notTextError: UnreadableText = {
   message: "isn't a text file.",
-  expected: "a .plimsoll.json file, or an SVG or PNG with an embedded design",
+  expected: editableFiles,
 };
 
 /** Non-ASCII characters that are common in Western European languages. */

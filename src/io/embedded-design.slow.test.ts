@@ -2,8 +2,9 @@ import { deflateSync, inflateSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readXml } from "#tests/support/io/xml.ts";
-import { embedInSvg, readFromSvg } from "./embedded-design.ts";
-import { decompress, embedInPng, isPng, readFromPng } from "./png-design.ts";
+import { embedInSvg, generatorBytes, isExportedImage, readFromSvg } from "./embedded-design.ts";
+import { decompress, isPng, readFromPng, tagPng } from "./png-design.ts";
+import { svgRoot } from "./svg/svg-root.ts";
 
 /** A table-driven CRC-32 from the PNG specification (annex D), independent of the implementation under test. */
 function crc32(bytes: Uint8Array): number {
@@ -87,17 +88,17 @@ describe("a design embedded in a PNG", () => {
   test("round-trips in a chunk after the header, and every CRC is valid", async () => {
     await fc.assert(
       fc.property(anyText, (text) => {
-        const withDesign = embedInPng(tinyPng(), text);
+        const withDesign = tagPng(tinyPng(), text);
         expect(readFromPng(withDesign)).toBe(text);
         const chunks = chunksOf(withDesign);
-        expect(chunks.map(({ type }) => type)).toEqual(["IHDR", "iTXt", "IDAT", "IEND"]);
+        expect(chunks.map(({ type }) => type)).toEqual(["IHDR", "tEXt", "iTXt", "IDAT", "IEND"]);
         expect(chunks.every(({ hasValidCrc }) => hasValidCrc)).toBe(true);
       }),
     );
   });
 
   test("is a standard iTXt chunk", () => {
-    const [, text] = chunksOf(embedInPng(tinyPng(), "Straße 🦉"));
+    const [, , text] = chunksOf(tagPng(tinyPng(), "Straße 🦉"));
     const keyword = text?.data.subarray(0, text.data.indexOf(0)).toString("latin1") ?? "";
     expect(keyword).toBe("plimsoll-design");
     // The keyword's NUL is followed by the compression flag (1), the zlib method (0), and two empty strings (language
@@ -106,16 +107,28 @@ describe("a design embedded in a PNG", () => {
     expect(inflateSync(text?.data.subarray(keyword.length + 5) ?? Buffer.alloc(0)).toString("utf8")).toBe("Straße 🦉");
   });
 
+  test("is absent unless it's given, and the image is still known as an export", () => {
+    const tagged = tagPng(tinyPng(), null);
+    expect(readFromPng(tagged)).toBeNull();
+    const images = [tagged, Buffer.from(svgRoot({ x: 0, y: 0, width: 9, height: 9 }, "")), tinyPng(), Buffer.from(svg)];
+    expect(images.map((bytes) => isExportedImage(bytes.subarray(0, generatorBytes)))).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
+  });
+
   test("leaves the other chunks unchanged", () => {
     const png = tinyPng();
-    const withDesign = embedInPng(png, "text");
-    const otherChunks = chunksOf(withDesign).filter(({ type }) => type !== "iTXt");
+    const withDesign = tagPng(png, "text");
+    const otherChunks = chunksOf(withDesign).filter(({ type }) => type !== "iTXt" && type !== "tEXt");
     expect(otherChunks).toEqual(chunksOf(png));
   });
 
   test("reads as null, without throwing, if any byte is corrupted or the file is truncated", () => {
-    const withDesign = embedInPng(tinyPng(), "a design that must not change unnoticed");
-    const start = 8 + 25;
+    const withDesign = tagPng(tinyPng(), "a design that must not change unnoticed");
+    const start = Buffer.from(withDesign).indexOf("iTXt") - 4;
     const size = Buffer.from(withDesign).readUInt32BE(start);
     for (let offset = start; offset < start + 12 + size; offset++) {
       for (const flip of [0x01, 0x80]) {
@@ -134,11 +147,11 @@ describe("a design embedded in a PNG", () => {
     expect(readFromPng(tinyPng())).toBeNull();
     expect(readFromPng(new TextEncoder().encode("no picture"))).toBeNull();
     expect(isPng(new Uint8Array())).toBe(false);
-    expect(() => embedInPng(new Uint8Array([1, 2, 3]), "text")).toThrow("Not a PNG");
+    expect(() => tagPng(new Uint8Array([1, 2, 3]), "text")).toThrow("Not a PNG");
   });
 
   test("is read from a subarray of a larger buffer", () => {
-    const withDesign = embedInPng(tinyPng(), "text");
+    const withDesign = tagPng(tinyPng(), "text");
     const larger = new Uint8Array(withDesign.length + 100);
     larger.set(withDesign, 50);
     expect(readFromPng(larger.subarray(50, 50 + withDesign.length))).toBe("text");

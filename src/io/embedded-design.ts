@@ -7,6 +7,21 @@ import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
 const openingTags = '<metadata><plimsoll xmlns="https://plimsoll.example/design" encoding="base64">';
 const closingTags = "</plimsoll></metadata>";
 
+/** Marks an exported image, in an SVG attribute or in a PNG's "Software" text. */
+export const generator = "Plimsoll";
+
+/** The number of bytes at the start of an image that have the mark. */
+export const generatorBytes = 200;
+
+export function isExportedImage(start: Uint8Array): boolean {
+  const text = new TextDecoder().decode(start);
+  return text.includes(`data-generator="${generator}"`) || text.includes(`tEXtSoftware\0${generator}`);
+}
+
+/** Completes "Expected …" or "Ask for …", for an image or a report that has no design. */
+export const editableFiles =
+  'the design file, or an export with "Include editable design" turned on in Share (--embed-design on the command line)';
+
 /** Embeds the design file in an SVG, directly after its title element. */
 export function embedInSvg(svg: string, designFile: string): string {
   const titleEnd = svg.indexOf("</title>");

@@ -4,13 +4,15 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { embedInSvg } from "./embedded-design.ts";
 import { renderSvg } from "./svg/render-svg.ts";
 
 const design = await templateDesign("primary-replicas");
 const file = printDesignFile(design);
 const options = { theme: "light" } as const;
 const utf8 = (text: string) => new TextEncoder().encode(text);
-const svg = (withSource: boolean) => renderSvg(design, catalog, null, { ...options, withSource });
+const image = renderSvg(design, catalog, null, options);
+const svg = (hasDesign: boolean) => (hasDesign ? embedInSvg(image, file) : image);
 
 const utf16 = (text: string) => new Uint8Array(Buffer.from(text, "utf16le"));
 const latin1 = (text: string) => new Uint8Array(Buffer.from(text, "latin1"));
@@ -98,6 +100,16 @@ describe("openFile detects the format by content, regardless of the file name", 
     expect(first?.expected).not.toBe("");
   });
 
+  test.each([
+    ["an SVG", utf8(image)],
+    ["a PNG", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])],
+    ["a PDF", utf8("%PDF-1.7\n\0\0\x01\x02")],
+  ])("says how to get %s that has the design", (_, bytes) => {
+    expect(openFile("file", bytes, kindDirectory)).toMatchObject({
+      problem: [{ expected: expect.stringMatching(/Include editable design.*--embed-design/) }],
+    });
+  });
+
   test("rejects a file over the size limit", () => {
     const opened = openFile("big", new Uint8Array(50_000_001), kindDirectory);
     expect(opened.ok ? null : opened.problem[0]?.code).toBe("too-large");
@@ -118,7 +130,7 @@ test.each(hostileNames)("an SVG with the name %j opens as the same design", (nam
   const hostile = hostileDesign(name);
   const opened = openFile(
     "x.svg",
-    utf8(renderSvg(hostile, catalog, null, { ...options, withSource: true })),
+    utf8(embedInSvg(renderSvg(hostile, catalog, null, options), printDesignFile(hostile))),
     kindDirectory,
   );
   expect(opened).toEqual(openFile("x.json", utf8(printDesignFile(hostile)), kindDirectory));

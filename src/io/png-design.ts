@@ -1,7 +1,9 @@
 import { type Inflate, Unzlib, zlibSync } from "fflate";
+import { sumBy } from "#src/core/util/collections.ts";
+import { generator } from "./embedded-design.ts";
 
 /**
- * A PNG stores the design file in a compressed iTXt chunk directly after IHDR (PNG specification, third edition,
+ * A PNG stores the design file in a compressed iTXt chunk before the pixels (PNG specification, third edition,
  * 11.3.3.4).
  */
 const signature = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a] as const;
@@ -15,24 +17,21 @@ export function isPng(bytes: Uint8Array): boolean {
   return signature.every((byte, index) => bytes[index] === byte);
 }
 
-/** Embeds the design file in a PNG. Throws if the input isn't a PNG. */
-export function embedInPng(png: Uint8Array, designFile: string): Uint8Array {
+/** Marks a PNG as an export, and embeds the design file if there is one. Throws if the input isn't a PNG. */
+export function tagPng(png: Uint8Array, designFile: string | null): Uint8Array {
   if (!isPng(png)) throw new Error("Not a PNG");
   const afterHeader = 8 + 12 + 13;
+  const software = chunkOf("tEXt", new TextEncoder().encode(`Software\0${generator}`));
+  const added = designFile === null ? [software] : [software, designChunkOf(designFile)];
+  return joinBytes([png.subarray(0, afterHeader), ...added, png.subarray(afterHeader)]);
+}
+
+function designChunkOf(designFile: string): Uint8Array {
   const text = zlibSync(new TextEncoder().encode(designFile), { level: 9 });
-  const name = new TextEncoder().encode(keyword);
   // Chunk layout: keyword, NUL, compression flag, compression method (zlib), empty language tag and translated keyword
   // (one NUL each), and text.
-  const data = new Uint8Array(name.length + 5 + text.length);
-  data.set(name);
-  data[name.length + 1] = 1;
-  data.set(text, name.length + 5);
-  const chunk = chunkOf("iTXt", data);
-  const out = new Uint8Array(png.length + chunk.length);
-  out.set(png.subarray(0, afterHeader));
-  out.set(chunk, afterHeader);
-  out.set(png.subarray(afterHeader), afterHeader + chunk.length);
-  return out;
+  const header = new TextEncoder().encode(`${keyword}\0\x01\0\0\0`);
+  return chunkOf("iTXt", joinBytes([header, text]));
 }
 
 /** Extracts the design file from a PNG. Returns null if it's missing or corrupt. */
@@ -95,8 +94,11 @@ export function decompress(
   } catch {
     return null;
   }
-  if (!isDone || total > maxBytes) return null;
-  const bytes = new Uint8Array(total);
+  return isDone && total <= maxBytes ? joinBytes(chunks) : null;
+}
+
+function joinBytes(chunks: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(sumBy(chunks, ({ length }) => length));
   let offset = 0;
   for (const chunk of chunks) {
     bytes.set(chunk, offset);

@@ -47,6 +47,7 @@ async function describeErrors({ argumentNames, required }: Tool, args: Record<st
 function describeValues({ type = "", anyOf, enum: values, items, minimum, maximum }: ValueSchema): string {
   if (anyOf) return anyOf.map(describeValues).join(" or ");
   if (values) return `one of: ${values.join(", ")}`;
+  if (items?.enum) return `an array of any of: ${items.enum.join(", ")}`;
   if (items) return `an array of ${items.type}s`;
   const noun = `${/^[aio]/.test(type) ? "an" : "a"} ${type}`;
   if (minimum !== undefined) return `${noun} of at least ${minimum}`;

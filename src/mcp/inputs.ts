@@ -2,6 +2,7 @@ import { exportExtensions } from "#src/api/export-design.ts";
 import { defaultDuration } from "#src/api/options.ts";
 import { tableNames } from "#src/io/formats/formats.ts";
 import { loadTestToolList } from "#src/io/load-tests/load-test.ts";
+import { linkExtras } from "#src/io/outgoing-design.ts";
 import { paperSizes } from "#src/io/report/page-layout.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { field, strings } from "./outputs.ts";
@@ -110,8 +111,17 @@ export const inputs = {
   ),
   overwrite: field("boolean", 'Replace "out" if it exists'),
   origin: field("string", "URL of the editor for a link (default: the local editor)"),
-  view: field("string", "ID or name of a view to show in png, svg, or drawio"),
+  view: field("string", "ID or name of a view to show in png, svg, drawio, or a link"),
   focus: field("string", "ID or name of a component or journey to limit the image to"),
+  embedDesign: field(
+    "boolean",
+    "Embed the design, with what a view hides, in png, svg, html, pdf, drawio, or excalidraw, so that Plimsoll can open it",
+  ),
+  include: {
+    type: "array",
+    items: { type: "string", enum: linkExtras },
+    description: "What to add to a link: the other proposals, all views with what they hide, or notes and rationale",
+  },
   table: choice(tableNames, "Table to export as CSV (default: `parts`)"),
   full: field("boolean", "Add a scaling plan, failure analysis, and every setting to a report"),
   paper: choice(paperSizes, "Paper size of a report (default: a4)"),
@@ -134,6 +144,8 @@ export const exportInputs = [
   "origin",
   "view",
   "focus",
+  "embedDesign",
+  "include",
   "table",
   "full",
   "paper",

@@ -24,7 +24,7 @@ export async function saveDesign(args: ToolArguments, environment: McpEnvironmen
       : loadDesignArgument({ ...options, file: source }, environment.folder, "source");
   const { design } = sceneOf(loaded.design, kindDirectory.isContainer);
   const report = analysisOf(design);
-  const png = await environment.rasterize(drawDesign(design, options, false));
+  const png = await environment.rasterize(drawDesign(design, options));
   const { lines, ...saved } = writeDesignFile(target, printDesign(design), replaces, environment);
   const removed = previous?.ok ? listRemoved(previous.value, design) : [];
   const advice = 'This replaced the whole design. To undo it, save the backup as "source", and then use edit_design.';

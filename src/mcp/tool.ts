@@ -2,6 +2,7 @@ import type { ExportOptions } from "#src/api/export-design.ts";
 import type { CalibrateOptions, EditOptions, SimulateOptions, WhatIfOptions } from "#src/api/types.ts";
 import type { UnknownRecord } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
+import type { LinkExtra } from "#src/io/outgoing-design.ts";
 import type { McpEnvironment } from "./file-access.ts";
 import type { InputName } from "./inputs.ts";
 import type { DesignArguments } from "./load-design.ts";
@@ -19,6 +20,7 @@ export interface ToolArguments
     > {
   readonly before?: object | string;
   readonly results?: readonly string[];
+  readonly include?: readonly LinkExtra[];
   readonly headroom?: number;
   readonly steps?: boolean;
   readonly step?: number;

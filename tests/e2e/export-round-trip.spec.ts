@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { readFromSvg } from "#src/io/embedded-design.ts";
 import { metricTile } from "./support/analysis-pane.ts";
 import {
   captureDownload,
@@ -21,26 +22,47 @@ const formats = [
   { form: "report", command: "Export report as HTML", name: "Taken away.html" },
 ] as const;
 
-test("every export embeds the design and reopens as an identical new one", async ({ page }) => {
+test("an export reopens as a new design only with Include editable design", async ({ page }) => {
   await openEditedTemplate(page);
   const original = await storedDesign(page, "Taken away");
-  for (const [index, { form: format, command, name }] of formats.entries()) {
-    await test.step(format, async () => {
-      const run = format === "report" ? runCommandWhenAnalyzed : runCommand;
-      const file = await captureDownload(page, () => run(page, command));
-      expect(file.name).toBe(name);
-      if (format === "design file") expect(file.bytes.toString()).toBe(original.text);
 
-      const url = page.url();
-      await dropFile(page, name, file.bytes);
-      await expect(page).not.toHaveURL(url);
-      await expect(designName(page)).toHaveValue("Taken away");
-      await expect(savedIndicator(page)).toBeVisible();
-      const stored = await storedDesigns(page);
-      expect(stored).toContainEqual(original);
-      expect(stored.map(({ text }) => text)).toEqual(Array(index + 2).fill(original.text));
-    });
+  await test.step("an image without the design says how to get it", async () => {
+    const url = page.url();
+    const { name, bytes } = await captureDownload(page, () => runCommand(page, "Export as PNG"));
+    await dropFile(page, name, bytes);
+    await expect(page.getByText(/is only an image.*Include editable design/).first()).toBeVisible();
+    await expect(page).toHaveURL(url);
+    await page.keyboard.press("Escape");
+    await runCommand(page, "Undo");
+    await expect.poll(async () => (await storedDesign(page, "Taken away")).text).toBe(original.text);
+  });
+
+  const url = page.url();
+  await runCommand(page, "Export image");
+  await page.getByRole("switch", { name: "Include editable design" }).click();
+  await page.keyboard.press("Escape");
+  const files = [];
+  for (const { form: format, command } of formats) {
+    const run = format === "report" ? runCommandWhenAnalyzed : runCommand;
+    files.push(await captureDownload(page, () => run(page, command)));
   }
+  expect(files.map(({ name }) => name)).toEqual(formats.map(({ name }) => name));
+  expect(files[0]?.bytes.toString()).toBe(original.text);
+
+  const visited = [url];
+  for (const { name, bytes } of files) {
+    await dropFile(page, name, bytes);
+    await expect.poll(() => visited.includes(page.url())).toBe(false);
+    visited.push(page.url());
+    await expect(designName(page)).toHaveValue("Taken away");
+    await expect(savedIndicator(page)).toBeVisible();
+  }
+  // An embedded design differs only in its IDs.
+  const embedded = readFromSvg(files[1]?.bytes.toString() ?? "") ?? "";
+  const namesIn = (text: string) => text.match(/"(?:name|text|reason)": .*?[^\\]"/g);
+  expect(namesIn(embedded)).toEqual(namesIn(original.text));
+  const texts = (await storedDesigns(page)).map(({ text }) => text);
+  expect(texts.toSorted()).toEqual([original.text, original.text, embedded, embedded, embedded].toSorted());
 });
 
 const invalidFiles = [

@@ -1,15 +1,7 @@
 import type { Page } from "@playwright/test";
 import { readPdf } from "../slow/read-pdf.ts";
 import { journeyRow, openJourney } from "./support/analysis-pane.ts";
-import {
-  captureDownload,
-  componentNode,
-  type Download,
-  designName,
-  dropFile,
-  openTemplate,
-  runCommand,
-} from "./support/editor.ts";
+import { captureDownload, componentNode, type Download, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";
@@ -60,7 +52,7 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   expect(small.corner).toEqual([0xff, 0xff, 0xff, 0xff]);
   expect(darkImage.corner).toEqual([0x0d, 0x13, 0x1a, 0xff]);
   expect(png1x.name).toBe(`${title}.png`);
-  expect(png1x.bytes.includes("plimsoll-design")).toBe(true);
+  expect(png1x.bytes.includes("plimsoll-design")).toBe(false);
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
@@ -75,13 +67,6 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   expect((await download("Download SVG")).bytes.toString()).toMatch(
     new RegExp(`>${title}</text>.*>Replication</text>.*latency at each step`, "s"),
   );
-  await page.keyboard.press("Escape");
-
-  // The PNG embeds the design, so dropping it opens an editable design.
-  const url = page.url();
-  await dropFile(page, png1x.name, png1x.bytes);
-  await expect(page).not.toHaveURL(url);
-  await expect(designName(page)).toHaveValue(title);
 });
 
 test("exported images can be copied, and use the bundled font and logos", async ({ page, context }) => {
@@ -178,6 +163,7 @@ test("an export can be limited to a sequence or to the selection", async ({ page
     await page.evaluate(() => void Object.assign(window, { print: () => undefined }));
     await componentNode(page, "Read balancer").click();
     await runCommand(page, "Export image");
+    await page.getByRole("switch", { name: "Include editable design" }).click();
     await page.getByRole("switch", { name: "Selection only" }).click();
     const download = (name: string) => captureDownload(page, () => page.getByRole("button", { name }).click());
     const { bytes } = await download("Download PNG");

@@ -21,6 +21,7 @@ test("a presentation steps through the views, and a reload and a link return to 
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("tab", { name: /^Link/ }).click();
+  await page.getByRole("switch", { name: /^Include hidden components/ }).click();
   await page.goto(await page.getByLabel("Share link").inputValue());
   await expect(page.getByRole("button", { name: "Save a copy" })).toBeVisible();
   await expect(checkout).toHaveAttribute("aria-selected", "true");

@@ -197,6 +197,8 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await press(page, "Copy for GitHub");
   expect(await readClipboard(page)).toMatch(/^```mermaid\nflowchart LR\n.*6 × c7g.* ==>.*\n```\n$/s);
   await page.getByRole("radio", { name: "draw.io" }).check({ force: true });
+  await page.getByRole("switch", { name: "Include editable design" }).click();
+  await expect(page.getByLabel("Export preview")).toHaveValue(/plimsoll=/);
   const { name, bytes } = await captureDownload(page, () => press(page, "Download .drawio"));
   await page.keyboard.press("Escape");
   await dropFile(page, name, bytes.toString().replace('label="Read balancer', 'label="Spreader'));

@@ -103,10 +103,9 @@ test("typed text and the canvas stay in step through a hint, a rename, undo, and
   await page.getByRole("tab", { name: /^Link/ }).click();
   const link = await page.getByRole("textbox", { name: "Share link" }).inputValue();
   const linked = String(inflateRawSync(Buffer.from(link.replace(/.*d1\./, ""), "base64url")));
-  for (const sent of [file, linked]) {
-    expect(sent).toContain("# just typed");
-    expect(sent).not.toMatch(/seat.lock/i);
-  }
+  expect(file).toContain("# just typed");
+  expect(linked).not.toContain("just typed");
+  for (const sent of [file, linked]) expect(sent).not.toMatch(/seat.lock/i);
 });
 
 test("the pane works by keyboard, and its keys don't reach the canvas", async ({ page }) => {

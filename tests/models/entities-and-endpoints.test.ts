@@ -23,8 +23,8 @@ import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { importCanvas } from "#src/io/formats/import-canvas.ts";
+import { withoutNotes } from "#src/io/outgoing/without-notes.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";
-import { withoutNotes } from "#src/io/share-link/link.ts";
 import { designWithEntities } from "#tests/support/design/design-with-entities.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
@@ -162,7 +162,7 @@ describe("files and sharing", () => {
 
   test("a link without notes drops only the endpoints' notes", () => {
     const { entities, endpoints } = withoutNotes(links);
-    expect(entities).toBe(links.entities);
+    expect(entities).toEqual(links.entities);
     expect(endpoints.get("create")).toEqual({ ...links.endpoints.get("create"), summary: undefined });
   });
 

@@ -22,7 +22,7 @@ import { awsStore, fiveComponents } from "#tests/support/realistic/realistic-des
 import { bySize } from "#tests/support/sample-size.ts";
 import { solve } from "#tests/support/solved-state.ts";
 
-const plain = { theme: "light", withSource: false } as const;
+const plain = { theme: "light" } as const;
 const sketch = (design: Design, options?: Partial<RenderOptions>) =>
   renderSvg(design, catalog, null, { ...plain, isSketch: true, ...options });
 const numbersIn = (svg: string, pattern: RegExp) =>

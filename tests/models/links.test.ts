@@ -36,7 +36,7 @@ function edit<Args>(design: Design, command: Command<Args>, args: Args): Design 
 }
 
 const linksOf = (design: Design) => canvasItems(design).flatMap(({ link }) => link ?? []);
-const svgOf = (design: Design): string => renderSvg(design, catalog, null, { theme: "light", withSource: false });
+const svgOf = (design: Design): string => renderSvg(design, catalog, null, { theme: "light" });
 
 const sketch = withLayout(editText(emptyDesign(), "users 100/s -> api -> postgres").design);
 const plain: Design = {

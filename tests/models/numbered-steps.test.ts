@@ -138,7 +138,8 @@ test.each([
 test.each(["mmd", "dsl", "drawio", "excalidraw", "line.txt"])("numbers survive an export as %s", async (extension) => {
   const design = edit(numbered, setEdgeSteps, { id: "to-booking", steps: [2, 5] });
   const format = formats.find((each) => each.extension === extension);
-  const text = (format ? await format.write({ design, report: null }) : writeTextSyntax(design)) ?? "";
+  const text =
+    (format ? await format.write({ design, report: null, embedDesign: true }) : writeTextSyntax(design)) ?? "";
   expect(text).toContain("2, 5");
   const read = openFile(`a.${extension}`, new TextEncoder().encode(text), kindDirectory);
   expect(read.ok && legendOf(read.value)).toEqual(legendOf(design));

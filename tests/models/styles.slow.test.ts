@@ -13,7 +13,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, printFragment, readFragment } from "#src/core/design/fragment.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
-import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { packDesignFile, unpackDesign } from "#src/io/share-link/link.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { styledDesigns, whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { graphOf, importGraph } from "#tests/support/io/import-graph.ts";
@@ -76,7 +76,7 @@ test("a style is a drawing change that undo reverts and a comparison doesn't mar
 
 test("styles survive a share link and the clipboard", async () => {
   await forAnyStyles(whiteboard, (styled) => {
-    expect(unwrap(unpackDesign(packDesign(styled), kinds))).toEqual(styled);
+    expect(unwrap(unpackDesign(packDesignFile(styled), kinds))).toEqual(styled);
     const copied = printFragment(copyFragment(styled, [...styled.nodes.keys(), ...styled.annotations.keys()]));
     const fragment = unwrap(readFragment(copied, kinds));
     const pasted = pasteFragment(emptyDesign(), { fragment, newId: (id) => id, offset: { x: 0, y: 0 }, kinds });

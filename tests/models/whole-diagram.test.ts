@@ -78,7 +78,7 @@ const diagrams: fc.Arbitrary<Design> = fc
   });
 
 function render(design: Design, isSketch = true, fitsColumn = false): string {
-  return renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch, fitsColumn });
+  return renderSvg(design, catalog, null, { theme: "light", isSketch, fitsColumn });
 }
 
 /** Joins the text that's drawn inside the image. Tooltips don't count. */

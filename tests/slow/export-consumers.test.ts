@@ -9,6 +9,8 @@ import { allDiagrams } from "#src/io/all-diagrams.ts";
 import { writeDrawio } from "#src/io/formats/drawio/write.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { outgoingIds } from "#src/io/outgoing/outgoing-ids.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { exportTestDesigns, hostileDesign, hostileNames, reportOf } from "#tests/support/io/sample-designs.ts";
 import { awkwardNames, designNamed, sequenceOf, sequenceTestDesigns } from "#tests/support/sequences.ts";
@@ -96,7 +98,7 @@ test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection"
   await page.addScriptTag({ path: require.resolve("mxgraph/javascript/mxClient.min.js") });
   for (const design of await exportTestDesigns()) {
     // Like draw.io, this parses each page as its own document, because IDs are unique only within a page.
-    const pages = writeDrawio({ design, report: null }).match(/<diagram .*?<\/diagram>/gs) ?? [];
+    const pages = writeDrawio({ design, report: null, embedDesign: true }).match(/<diagram .*?<\/diagram>/gs) ?? [];
     const decoded = await page.evaluate(
       (texts) =>
         texts.map((text) => {
@@ -115,7 +117,7 @@ test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection"
         }),
       [...pages],
     );
-    const expected = allDiagrams(design)
+    const expected = allDiagrams(outgoingDesign(design, { type: "embedded" }))
       .map(visibleSubset)
       .map(({ nodes, edges }) =>
         [
@@ -143,11 +145,13 @@ test("mxGraph draws the exported styles", async () => {
         ]),
       );
     },
-    writeDrawio({ design: whiteboardDesign(), report: null }),
+    writeDrawio({ design: whiteboardDesign(), report: null, embedDesign: true }),
   );
-  expect(drawn["save"]).toMatch(/ Q [^>]*stroke="#b8173a"[^>]*stroke-dasharray/);
-  expect(drawn["order"].match(/ Z"[^>]*stroke-width="3.5"/g)).toHaveLength(2);
-  expect(drawn["done"]).toMatch(/<ellipse [^>]*stroke-dasharray/);
-  expect(drawn["vpc"]).toContain('fill="#dcf3e2"');
-  expect(drawn["loose"]).toContain('d="M 0 220 L');
+  const ids = outgoingIds(whiteboardDesign());
+  const drawnAs = (id: string) => drawn[ids.get(id) ?? id];
+  expect(drawnAs("save")).toMatch(/ Q [^>]*stroke="#b8173a"[^>]*stroke-dasharray/);
+  expect(drawnAs("order").match(/ Z"[^>]*stroke-width="3.5"/g)).toHaveLength(2);
+  expect(drawnAs("done")).toMatch(/<ellipse [^>]*stroke-dasharray/);
+  expect(drawnAs("vpc")).toContain('fill="#dcf3e2"');
+  expect(drawnAs("loose")).toContain('d="M 0 220 L');
 });

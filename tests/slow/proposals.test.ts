@@ -27,7 +27,7 @@ import { createBackupWriter } from "#src/features/backup/model/write-backup.ts";
 import { startGuest } from "#src/features/collaboration/state/guest.ts";
 import { startHost } from "#src/features/collaboration/state/host.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";
-import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { packDesignFile, unpackDesign } from "#src/io/share-link/link.ts";
 import { testRoom } from "#tests/support/collaboration/transport.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { openEditableSession } from "#tests/support/editor/editable-session.ts";
@@ -96,7 +96,7 @@ test.each(cases)("$id, seed $seed: a proposal equals the same edits made directl
     expectSame(proposalOf(copy).design, direct.getDesign());
     expect(proposalOf(copy).skipped).toEqual([]);
   }
-  const linked = required(valueOrNull(unpackDesign(packDesign(stored), kinds)), "the linked design");
+  const linked = required(valueOrNull(unpackDesign(packDesignFile(stored), kinds)), "the linked design");
   expectSame(proposalOf(linked).design, outgoingDesign(direct.getDesign()));
 
   session.openProposal(null);

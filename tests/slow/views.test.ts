@@ -23,7 +23,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { openBackup } from "#src/features/backup/model/read-backup.ts";
 import { createBackupWriter } from "#src/features/backup/model/write-backup.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
-import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { packDesignFile, unpackDesign } from "#src/io/share-link/link.ts";
 import { groupedShop } from "#tests/support/design/grouped-shop.ts";
 import { pickWith, randomCanvasEdit } from "#tests/support/editor/random-edits.ts";
 import { openSession } from "#tests/support/editor/session.ts";
@@ -173,7 +173,7 @@ test("two users can rearrange and extend one view at the same time", () => {
 
 test.each(seeds)("views survive a share link and a backup (seed %i)", (seed) => {
   const { design } = withViews(seed).state();
-  expect(valueOrNull(unpackDesign(packDesign(design), kinds))?.views).toEqual(design.views);
+  expect(valueOrNull(unpackDesign(packDesignFile(design), kinds))?.views).toEqual(design.views);
   const chunks: Uint8Array[] = [];
   const writer = createBackupWriter(1, (chunk) => chunks.push(chunk));
   const times = { savedAtMs: 0, createdAtMs: 0, trashedAtMs: null };

@@ -44,7 +44,6 @@ export function drawPreview(design: Design, options: Pick<RenderOptions, "theme"
     zoom,
     background: "transparent",
     isSketch: true,
-    withSource: false,
   });
   return { svg, minSize: { minWidth: width * minZoom, minHeight: height * minZoom } };
 }

@@ -1,7 +1,8 @@
 import { once } from "#src/core/util/once.ts";
+import { readFromSvg } from "#src/io/embedded-design.ts";
 import type { ReportDocument } from "#src/io/report/document.ts";
 import { defaultPaperSize, type PaperSize } from "#src/io/report/page-layout.ts";
-import { writeTypst } from "#src/io/report/write-typst.ts";
+import { attachDesign, writeTypst } from "#src/io/report/write-typst.ts";
 import { loadFontsFor } from "./fonts.ts";
 import { readOptionalWasm } from "./optional-package.ts";
 import { fixRtlTextAnchors } from "./rtl-text-anchors.ts";
@@ -31,11 +32,16 @@ export async function writePdf(
   return compile(source, files, fonts);
 }
 
-/** Renders an SVG as a vector PDF with one page of the same size. */
+/** Renders an SVG as a vector PDF with one page of the same size. A design that the SVG embeds becomes an attachment. */
 export function writeImagePdf(svg: string, fonts: PdfOptions["fonts"]): Promise<Uint8Array> {
-  const source =
-    '#set document(date: none)\n#set page(width: auto, height: auto, margin: 0pt, fill: none)\n#image("diagram.svg")';
-  return compile(source, new Map([["diagram.svg", svg]]), fonts);
+  const files = new Map([["diagram.svg", svg]]);
+  const source = [
+    "#set document(date: none)",
+    "#set page(width: auto, height: auto, margin: 0pt, fill: none)",
+    attachDesign(readFromSvg(svg), files),
+    '#image("diagram.svg")',
+  ];
+  return compile(source.join("\n"), files, fonts);
 }
 
 /** The compiler can access only the files passed to it. */

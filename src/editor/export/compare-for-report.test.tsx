@@ -2,9 +2,7 @@
 import { act } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { includesProposalsSlice } from "#src/editor/shared/shared-design.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { readFromSvg } from "#src/io/embedded-design.ts";
+import { setShareExtra, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { buildProposalDiagram } from "#src/io/report/report-diagram.ts";
 import { buildProposalReport } from "#src/io/report/sections/proposals.ts";
@@ -25,18 +23,17 @@ test("a report compares the shared proposals at the slider's load, whether or no
       await waitForState(session, ({ report, load, reportRevision, modelRevision }) => {
         return report?.load === load && reportRevision === modelRevision;
       });
-      const comparisons = await compareForReport(session);
+      const comparisons = await compareForReport(session, sharedDesign(session));
       const context = sharedReportContext(session, false) ?? expect.unreachable();
       const { blocks, title } = buildReport({ ...context, comparisons });
-      const svg = blocks.find((block) => block.type === "pictures")?.items[0]?.svg ?? "";
-      return { title, text: markdownOf(blocks), file: readFromSvg(svg), loadLabel: comparisons?.[0]?.loadLabel };
+      return { title, text: markdownOf(blocks), loadLabel: comparisons?.[0]?.loadLabel };
     });
 
+  act(() => setShareExtra(session, "proposals", true));
   const atPeak = await build();
   expect(atPeak.text).toMatch(/## Proposals.*### Add cache.*### Grow/s);
-  expect(atPeak.file).toContain("Add cache");
 
-  const comparisons = await compareForReport(session);
+  const comparisons = await compareForReport(session, sharedDesign(session));
   const { blocks } = buildProposalReport({ design: session.getStored(), catalog, writtenOn: "", comparisons });
   expect(markdownOf(blocks)).toMatch(/Max throughput.*## Current design.*## Add cache.*## Grow/s);
   expect(blocks.filter(({ type }) => type === "pictures")).toHaveLength(3);
@@ -47,7 +44,7 @@ test("a report compares the shared proposals at the slider's load, whether or no
   const opened = await build();
   expect(opened.title).toMatch(/^Add cache \(proposal for /);
   expect(opened.text).toContain("### Grow");
-  const loads = (await compareForReport(session))?.[0]?.baselineLoads;
+  const loads = (await compareForReport(session, sharedDesign(session)))?.[0]?.baselineLoads;
   const diagramOf = (shown: typeof loads) =>
     buildProposalDiagram({ design: session.getStored(), catalog }, null, shown ?? null);
   expect(diagramOf(loads)?.svg).toContain("req/s");
@@ -56,7 +53,6 @@ test("a report compares the shared proposals at the slider's load, whether or no
   expect(rateOf(opened.loadLabel) / rateOf(atPeak.loadLabel)).toBe(5);
 
   act(() => session.openProposal(null));
-  act(() => uiStore(session).set(includesProposalsSlice, false));
-  const { text, file } = await build();
-  expect(`${text}${file}`).not.toMatch(/Add cache|Grow\b/);
+  act(() => setShareExtra(session, "proposals", false));
+  expect((await build()).text).not.toMatch(/Add cache|Grow\b/);
 });

@@ -3,7 +3,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { requestComparison } from "#src/editor/shared/comparison/request-comparison.ts";
-import { sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { proposalGroups } from "#src/io/report/sections/proposals.ts";
 
 type Comparisons = Promise<readonly OptionComparison[] | undefined>;
@@ -11,10 +10,10 @@ type Comparisons = Promise<readonly OptionComparison[] | undefined>;
 /** A download that stopped waiting finds the same work when the user tries again. */
 const requests = new WeakMap<Design, Map<string, Comparisons>>();
 
-/** Compares the shared proposals at the slider's load. Resolves to undefined if the worker fails. */
-export function compareForReport(session: Session): Comparisons {
+/** Compares the proposals of `shared` at the slider's load. Resolves to undefined if the worker fails. */
+export function compareForReport(session: Session, shared: Design): Comparisons {
   const { stored, load } = session.getState();
-  const groups = proposalGroups(sharedDesign(session));
+  const groups = proposalGroups(shared);
   const known = getOrCreate(requests, stored, () => new Map<string, Comparisons>());
   const key = JSON.stringify([load, groups]);
   return getOrCreate(known, key, () =>

@@ -1,8 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import type { SavedAnswers } from "#src/analysis/advice/what-if/answer-saved.ts";
-import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { designName, journeyLabel, withDesignName } from "#src/core/design/names.ts";
+import { designName, journeyLabel } from "#src/core/design/names.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
@@ -12,17 +11,17 @@ import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
-import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { embeddedDesignFile, embeddingNoticeOf } from "#src/editor/shared/shared-design.ts";
 import type { ClipboardData } from "#src/editor/shared/write-clipboard.ts";
 import { type ImagePreferences, preferences, showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { allDiagrams } from "#src/io/all-diagrams.ts";
+import { embedInSvg } from "#src/io/embedded-design.ts";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { toFencedBlock, writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
-import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
-import { embedInPng } from "#src/io/png-design.ts";
+import { tagPng } from "#src/io/png-design.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { table } from "#src/io/report/document.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
@@ -41,6 +40,7 @@ import { printImages } from "./print-images.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, waitForAnswers } from "./report-context.ts";
 import { invalidDesignMessage } from "./require-report.ts";
+import { shownDesignName } from "./shown-design-name.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 export type ExportMessage = string;
@@ -87,8 +87,11 @@ export function printAllViews(session: Session): Promise<ExportMessage> {
 }
 
 export async function downloadSvg(session: Session, subjects = [openSubject(session)]): Promise<ExportMessage> {
-  await downloadImages(session, subjects, "svg", async (svg) => new TextEncoder().encode(await embedFont(svg)));
-  return "";
+  await downloadImages(session, subjects, "svg", async (svg, subject) => {
+    const file = await embedFont(withRequestedDesign(session, subject, svg));
+    return new TextEncoder().encode(file);
+  });
+  return describeEmbedded(session, subjects);
 }
 
 export async function downloadPng(
@@ -96,16 +99,28 @@ export async function downloadPng(
   scale: number,
   subjects = [openSubject(session)],
 ): Promise<ExportMessage> {
-  const source = printOutgoingDesign(withStoredProducts(sharedDesign(session)));
-  let message = "";
-  await downloadImages(session, subjects, "png", async (svg, { selection }) => {
+  let downscale = "";
+  await downloadImages(session, subjects, "png", async (svg, subject) => {
     const image = await rasterize(svg, scale);
-    message ||= describeDownscale(image, scale);
+    downscale ||= describeDownscale(image, scale);
     const png = new Uint8Array(await image.png.arrayBuffer());
-    // The embedded design lets the PNG be imported again, but would reveal what a selection leaves out.
-    return selection ? png : embedInPng(png, source);
+    return tagPng(png, designFileFor(session, subject) ?? null);
   });
-  return message;
+  return joinNonEmpty([describeEmbedded(session, subjects), downscale], " ");
+}
+
+/** An image of a selection never embeds the design, which would reveal what it leaves out. */
+function designFileFor(session: Session, { selection }: ImageSubject): string | undefined {
+  return selection ? undefined : embeddedDesignFile(session);
+}
+
+function withRequestedDesign(session: Session, subject: ImageSubject, svg: string): string {
+  const designFile = designFileFor(session, subject);
+  return designFile === undefined ? svg : embedInSvg(svg, designFile);
+}
+
+function describeEmbedded(session: Session, [first]: readonly ImageSubject[]): ExportMessage {
+  return first?.selection ? "" : embeddingNoticeOf(session);
 }
 
 function openProposalName({ getState }: Session): string | undefined {
@@ -130,7 +145,12 @@ async function downloadImages(
     const bytes = await encode(await renderSession(session, subject), subject);
     if (subjects.length === 1)
       return save(
-        exportFileName(withDesignName(diagram, session.getStored()), sequence, extension, openProposalName(session)),
+        exportFileName(
+          { ...diagram, name: shownDesignName(session.getStored(), subject) },
+          sequence,
+          extension,
+          openProposalName(session),
+        ),
         bytes,
         mediaTypes[extension],
       );
@@ -194,7 +214,7 @@ export async function preparePng(session: Session, subject = selectedSubject(ses
   };
 }
 
-/** Omits the embedded font, because apps ignore it in pasted SVG. */
+/** Omits the embedded font, because apps ignore it in pasted SVG. Like any copied image, it never has the design. */
 export async function prepareSvg(session: Session): Promise<ClipboardExport> {
   const subject = selectedSubject(session);
   return {
@@ -203,45 +223,43 @@ export async function prepareSvg(session: Session): Promise<ClipboardExport> {
   };
 }
 
-/** Renders a sequence, or else a diagram with the whole design's metrics. The image embeds `state.stored`. */
+/** Renders a sequence, or else a diagram with the whole design's metrics. */
 export function renderDiagramSvg(
   state: Pick<SessionState, "design" | "stored" | "proposalId" | "report" | "metricsVisibility">,
   image: ImagePreferences,
-  { diagram, subtitle, highlight, sequence = null, selection = null }: ImageSubject,
+  subject: ImageSubject,
   answers?: SavedAnswers,
 ): string {
   const { design, stored, report } = state;
+  const { diagram, subtitle, highlight, sequence = null, selection = null } = subject;
+  const name = shownDesignName(stored, subject);
   const { changes, caption } = proposalImage(stored, state.proposalId, catalog);
   const { theme, background = defaultBackground(theme), hasTitle, hasLegend, hasJourney } = image;
   if (sequence !== null) {
     const showMetrics =
       shouldShowMetrics(state) && findRow(report?.journeys, sequence.journey)?.flow?.sequence === sequence;
-    return renderJourneySvg(withDesignName(design, stored), sequence, {
+    return renderJourneySvg({ ...design, name }, sequence, {
       theme,
       background,
       title: hasTitle,
       caption,
-      source: stored,
       logos: shownLogos(),
-      withSource: true,
       showMetrics,
       nodes: report?.nodes,
     });
   }
   const shown = hasJourney ? highlight : null;
-  return renderSvg(withDesignName(diagram, stored), catalog, report, {
+  return renderSvg({ ...diagram, name }, catalog, report, {
     theme,
     background,
-    title: joinNonEmpty([hasTitle && designName(stored), caption, subtitle], "\n"),
+    title: joinNonEmpty([hasTitle && name, caption, subtitle], "\n"),
     changes,
-    source: stored,
     hasLegend,
     fitsColumn: image.hasLargeText,
     hasAllNumbers: showAllNumbers.isOn(),
     selection,
     journey: shown?.path ? { ...shown, name: journeyLabel(design, shown.journeyId), path: shown.path } : null,
     logos: shownLogos(),
-    withSource: selection === null,
     isSketch: !shouldShowMetrics(state),
     answers: shouldShowMetrics(state) ? answers : undefined,
   });
@@ -251,8 +269,7 @@ async function renderSession(session: Session, requested: ImageSubject): Promise
   const subject = await analyzedSubject(session, requested);
   const answers = subject.diagram.shown?.view.scenario ? await waitForAnswers(session) : undefined;
   await loadLogos(subject.diagram);
-  const state = { ...session.getState(), stored: sharedDesign(session) };
-  return renderDiagramSvg(state, preferences.getState().image, subject, answers);
+  return renderDiagramSvg(session.getState(), preferences.getState().image, subject, answers);
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

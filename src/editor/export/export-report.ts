@@ -9,7 +9,7 @@ import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { showPrintPage } from "#src/editor/shared/print-preview.ts";
-import { sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { embeddedDesignFile, embeddingNoticeOf, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -31,8 +31,10 @@ const maxDownloadWaitMs = 12_000;
 export const downloadMarkdownReport = (session: Session): Promise<ExportMessage> =>
   downloadReport(session, "md", "text/markdown", writeMarkdown);
 
-export const downloadHtmlReport = (session: Session): Promise<ExportMessage> =>
-  downloadReport(session, "html", "text/html", (document) => writeHtml(document, preferences.getState().report.paper));
+export async function downloadHtmlReport(session: Session): Promise<ExportMessage> {
+  const write = (document: ReportDocument): Promise<string> => writeHtml(document, preferences.getState().report.paper);
+  return (await downloadReport(session, "html", "text/html", write)) || embeddingNoticeOf(session);
+}
 
 async function downloadReport(
   session: Session,
@@ -82,11 +84,10 @@ export async function printReport(session: Session): Promise<ExportMessage> {
   return "";
 }
 
-/** Prints the comparison of the proposals without the rest of the report. */
+/** Prints the comparison of all proposals without the rest of the report. */
 export async function printComparison(session: Session): Promise<ExportMessage> {
-  const stored = sharedDesign(session);
-  if (stored.proposals.size === 0) return "To export the comparison, turn on Include proposals in Share.";
-  const comparing = compareForReport(session);
+  const stored = session.getStored();
+  const comparing = compareForReport(session, stored);
   const proposed = [...stored.proposals.values()].map((proposal) => applyProposal(stored, proposal).design);
   await loadLogos(stored, ...proposed);
   const context = {
@@ -106,7 +107,7 @@ const giveUpAfter = (ms: number): Promise<undefined> => new Promise((resolve) =>
 async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?: number) {
   const design = session.getDesign();
   const port = measuredTargetsOf(design).length > 0 ? uiStore(session).get(calibrationPortSlice) : null;
-  const comparing = compareForReport(session);
+  const comparing = compareForReport(session, sharedDesign(session));
   const [state, measured = [], comparisons] = await Promise.all([
     waitForReport(session, isFull, maxWaitMs),
     port?.compareAll(design),
@@ -115,8 +116,9 @@ async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?
   // The design or the load can have changed in the meantime.
   await waitForAnalysis(session);
   const context = sharedReportContext(session, isFull);
+  const designFile = embeddedDesignFile(session);
   return {
-    document: context && buildReport({ ...context, measured, comparisons }, { isFull }),
+    document: context && buildReport({ ...context, measured, comparisons, designFile }, { isFull }),
     pending: [...listUnfinishedAnalyses(state, isFull), ...(comparisons === undefined ? ["proposals"] : [])],
   };
 }

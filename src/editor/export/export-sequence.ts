@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { traceSequence } from "#src/analysis/compile/trace-routing.ts";
 import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyLabel, recordName, withDesignName } from "#src/core/design/names.ts";
+import { journeyLabel, recordName } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
@@ -13,6 +13,7 @@ import { selectedRowOf } from "#src/editor/shared/journeys/selected-row.ts";
 import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { shownDesignName } from "./shown-design-name.ts";
 import { waitForShownMetrics } from "./wait-for-analysis.ts";
 
 /** Returns the selected journey's sequence, without latencies if they're hidden or outdated. */
@@ -47,7 +48,8 @@ export async function downloadMermaidSequence(session: Session): Promise<string>
   const sequence = selectedSequence(session);
   if (sequence === null) return invalidSequenceMessage;
   const text = writeMermaidSequence(session.getDesign(), sequence);
-  const design = withDesignName(session.getDesign(), session.getStored());
+  const diagram = session.getDesign();
+  const design = { ...diagram, name: shownDesignName(session.getStored(), { diagram, sequence }) };
   download(exportFileName(design, sequence, "mmd"), text, "application/octet-stream");
   return "";
 }

@@ -5,15 +5,15 @@ import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/analysis/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/analysis/what-if/saved-questions.ts";
 import { withDesignName } from "#src/core/design/names.ts";
-import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { analysisStatusOf } from "#src/editor/session/analysis-status.ts";
 import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
+import { proposalState } from "#src/editor/session/proposal-state.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
-import { includesProposalsSlice, sharedDesign } from "#src/editor/shared/shared-design.ts";
+import { sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
 import { showAllNumbers } from "#src/editor/ui-store/preferences.ts";
 import { scalingBlockerSlice, scalingPlanSlice } from "#src/editor/ui-store/scaling-slices.ts";
@@ -52,12 +52,11 @@ export function sharedReportContext(session: Session, isFull: boolean): ReportCo
   const state = session.getState();
   const context = reportContextOf(state, isFull);
   if (context === null) return null;
-  const includesAll = uiStore(session).get(includesProposalsSlice);
   const stored = sharedDesign(session);
   const defaultPlan = needsScalingPlan(state, isFull) ? currentResult(state, scalingQuery) : undefined;
   return {
     ...context,
-    design: includesAll ? context.design : withoutCopiedProposals(context.design),
+    design: { ...context.design, decisions: proposalState(stored, state.proposalId).design.decisions },
     stored: withDesignName(stored, stored),
     proposal: stored.proposals.get(state.proposalId ?? ""),
     scalingPlan: openScalingPlan(session) ?? defaultPlan,

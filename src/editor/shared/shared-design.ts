@@ -1,39 +1,50 @@
-import { useMemo } from "react";
+import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
-import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { excluding } from "#src/core/util/collections.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { withoutCommentedProposals } from "#src/io/text-syntax/proposals/commented-proposals.ts";
+import { type LinkExtra, linkExtras, printEmbeddedDesign, withSharedProposals } from "#src/io/outgoing-design.ts";
 
-const storageKeyOf = (session: Session): string => `plimsoll.proposals.${session.getState().designId}`;
+/** The switches in Share. "design" embeds the design in images, reports, and drawings. */
+export type ShareExtra = LinkExtra | "design";
 
-/** False if the user has turned off the proposals in Share. */
-export const includesProposalsSlice = defineSlice((session) => readStoredText(storageKeyOf(session)) !== "omitted");
+const allExtras: readonly ShareExtra[] = [...linkExtras, "design"];
 
-/** The choice outlasts a reload, so that the next link doesn't reveal proposals that the user left out. */
-export function setIncludesProposals(session: Session, includesAll: boolean): void {
-  writeStoredText(storageKeyOf(session), includesAll ? null : "omitted");
-  uiStore(session).set(includesProposalsSlice, includesAll);
+const storageKeyOf = (session: Session): string => `plimsoll.share.${session.getState().designId}`;
+
+/** The switches that are on. All start off, and this browser remembers them for each design. */
+export const shareExtrasSlice = defineSlice((session): readonly ShareExtra[] => {
+  const stored = readStoredText(storageKeyOf(session))?.split(" ") ?? [];
+  return allExtras.filter((extra) => stored.includes(extra));
+});
+
+export function setShareExtra(session: Session, extra: ShareExtra, isOn: boolean): void {
+  const others = excluding(uiStore(session).get(shareExtrasSlice), [extra]);
+  const extras = isOn ? [...others, extra] : others;
+  writeStoredText(storageKeyOf(session), extras.join(" ") || null);
+  uiStore(session).set(shareExtrasSlice, extras);
 }
 
-/** The open proposal always stays, because it's what the link or export shows. */
-function withSharedProposals(open: Pick<SessionState, "stored" | "proposalId">, includesAll: boolean): Design {
-  const { stored, proposalId } = open;
-  if (includesAll) return stored;
-  const proposals = new Map([...stored.proposals].filter(([id]) => id === proposalId));
-  return withoutCommentedProposals(withoutCopiedProposals({ ...stored, proposals }));
+export function linkExtrasIn(extras: readonly ShareExtra[]): readonly LinkExtra[] {
+  return linkExtras.filter((extra) => extras.includes(extra));
 }
 
-/** Returns the design that a link, a file, or an export contains. */
+/** Returns the design with the proposals that a report shows. */
 export function sharedDesign(session: Session): Design {
-  return withSharedProposals(session.getState(), uiStore(session).get(includesProposalsSlice));
+  const { stored, proposalId } = session.getState();
+  return withSharedProposals(stored, { proposalId, include: linkExtrasIn(uiStore(session).get(shareExtrasSlice)) });
 }
 
-export function useSharedDesign(): Design {
-  const stored = useSession((state) => state.stored);
-  const proposalId = useSession((state) => state.proposalId);
-  const includesAll = useUi(includesProposalsSlice);
-  return useMemo(() => withSharedProposals({ stored, proposalId }, includesAll), [stored, proposalId, includesAll]);
+/** Returns the design file to embed in an image or a report, or undefined unless the user asked for it. */
+export function embeddedDesignFile(session: Session): string | undefined {
+  const { stored, proposalId } = session.getState();
+  const extras = uiStore(session).get(shareExtrasSlice);
+  if (!extras.includes("design")) return undefined;
+  return printEmbeddedDesign(withStoredProducts(stored), { proposalId, include: linkExtrasIn(extras) });
+}
+
+/** The command palette exports with the switches in Share, but doesn't show them. */
+export function embeddingNoticeOf(session: Session): string {
+  return uiStore(session).get(shareExtrasSlice).includes("design") ? "The file includes the editable design." : "";
 }

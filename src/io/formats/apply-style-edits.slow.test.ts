@@ -5,6 +5,8 @@ import { palettes, swatchOf } from "#src/analysis/appearance/palette.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { styleValues } from "#src/core/design/style/style.ts";
+import { outgoingIds } from "#src/io/outgoing/outgoing-ids.ts";
+import { outgoingDesign, printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import { styledDesigns, whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
@@ -23,7 +25,8 @@ function open(text: string): Design {
 }
 
 const design = whiteboardDesign();
-const input = { design, report: null };
+const input = { design, report: null, embedDesign: true };
+const newId = (id: string): string => outgoingIds(design).get(id) ?? id;
 
 describe.each([
   ["draw.io", writeDrawio, /plimsoll="[^"]*"/g],
@@ -32,7 +35,7 @@ describe.each([
   test("restores a design with any styles exactly", async () => {
     await fc.assert(
       fc.property(styledDesigns(design), (styled) => {
-        expect(printDesignFile(open(write({ design: styled, report: null })))).toBe(printDesignFile(styled));
+        expect(printDesignFile(open(write({ ...input, design: styled })))).toBe(printEmbeddedDesign(styled));
       }),
       { seed: 1, numRuns: bySize({ small: 5, full: 20 }), examples: [[design]], endOnFailure: true },
     );
@@ -66,15 +69,21 @@ describe.each([
     // The edited drawing gets the original's embedded data.
     const original = [...(write(input).match(embeddedData) ?? [])];
     expect(original.length).toBeGreaterThanOrEqual(20);
-    const text = write({ design: edited, report: null }).replace(embeddedData, () => original.shift() ?? "");
-    expect(open(text)[table].get(id)).toEqual(wanted);
+    const text = write({ ...input, design: edited }).replace(embeddedData, () => original.shift() ?? "");
+    expect(open(text)[table].get(newId(id))).toEqual(
+      outgoingDesign(edited as Design, { type: "embedded" })[table].get(newId(id)),
+    );
   });
 
   test("keeps the formatting of the lines that weren't edited", () => {
     const visible = new RegExp(`${embeddedData.source}|(twice|Floor)`, "gs");
     const { annotations } = open(write(input).replace(visible, (data, word) => (word ? "again" : data)));
-    expect(annotations.get("goals")?.text).toBe(design.annotations.get("goals")?.text?.replace("twice", "again"));
-    expect(annotations.get("prices")?.text).toMatch(/^\| Seat \| Price \|\n\|-\|-\|\nagain +\| \$90[ |]*\n\| Balcony/);
+    expect(annotations.get(newId("goals"))?.text).toBe(
+      design.annotations.get("goals")?.text?.replace("twice", "again"),
+    );
+    expect(annotations.get(newId("prices"))?.text).toMatch(
+      /^\| Seat \| Price \|\n\|-\|-\|\nagain +\| \$90[ |]*\n\| Balcony/,
+    );
   });
 
   test("shows step numbers, their legend, and descriptions", () => {
@@ -87,7 +96,7 @@ describe.each([
 test("draw.io gets a user's HTML as text, and returns a moved label", () => {
   const text = writeDrawio(input);
   expect(text).toContain("&amp;lt;i&amp;gt;under");
-  expect(open(text.replace('x="-0.4"', 'x="0.5"')).edges.get("order")?.labelAt).toBe(0.75);
+  expect(open(text.replace('x="-0.4"', 'x="0.5"')).edges.get(newId("order"))?.labelAt).toBe(0.75);
 });
 
 test("maps colors to the nearest hue, and defaults to none", () => {

@@ -3,6 +3,8 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { shapes } from "#src/core/design/style/style.ts";
+import { outgoingIds } from "#src/io/outgoing/outgoing-ids.ts";
+import { printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { allLogos } from "../logos/all-logos.ts";
@@ -23,7 +25,7 @@ function open(text: string): Design {
 
 const readDrawio = (text: string): Drawing => parsePages(text).map(readPage)[0] ?? { shapes: [], lines: [] };
 const readExcalidraw = (text: string): Drawing => readScene(parseElements(text));
-const inputOf = (design: Design) => ({ design, report: null, logos: allLogos });
+const inputOf = (design: Design) => ({ design, report: null, embedDesign: true, logos: allLogos });
 const at = (x: number, y: number, width: number, height: number) => ({ position: { x, y }, size: { width, height } });
 
 const pixel = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
@@ -130,7 +132,7 @@ describe.each([
   const drawing = read(text);
 
   test("restores every style field", () => {
-    expect(printDesignFile(open(text))).toBe(printDesignFile(design));
+    expect(printDesignFile(open(text))).toBe(printEmbeddedDesign(design));
   });
 
   test("shows exact styles, links, steps, and the stacking order in the tool's own properties", () => {
@@ -160,9 +162,10 @@ describe.each([
     const edits: Record<string, string> = { Stock: "Store", Sells: "Ships", "#fedcba": "#abcdef", "a=1": "a=3" };
     const pattern = new RegExp(`${recordPattern}|${Object.keys(edits).join("|")}`, "gs");
     const { nodes } = open(text.replace(pattern, (match) => edits[match] ?? match));
-    expect(nodes.get("side")?.name).toBe("Store");
-    expect(nodes.get("bottom")).toEqual({ ...design.nodes.get("bottom"), description: "Ships" });
-    expect(nodes.get("box")).toMatchObject({ fillColor: "#abcdef", link: "https://example.com/?a=3&b=2" });
+    const newId = (id: string): string => outgoingIds(design).get(id) ?? id;
+    expect(nodes.get(newId("side"))?.name).toBe("Store");
+    expect(nodes.get(newId("bottom"))).toEqual({ ...open(text).nodes.get(newId("bottom")), description: "Ships" });
+    expect(nodes.get(newId("box"))).toMatchObject({ fillColor: "#abcdef", link: "https://example.com/?a=3&b=2" });
   });
 
   test.each([
@@ -184,7 +187,7 @@ describe.each([
     const imported = open(original);
     const written = write(inputOf(imported));
     expect(summarize(read(written))).toEqual(summarize(readOriginal(original), (length) => expect.closeTo(length, 2)));
-    expect(printDesignFile(open(written))).toBe(printDesignFile(imported));
+    expect(printDesignFile(open(written))).toBe(printEmbeddedDesign(imported));
   });
 });
 

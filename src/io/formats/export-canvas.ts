@@ -15,7 +15,6 @@ import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { shownName } from "#src/core/design/names.ts";
 import { definedFields, joinNonEmpty, keyBy, lookUpAll } from "#src/core/util/collections.ts";
-import { outgoingDesign } from "../outgoing-design.ts";
 import { diagramAppearance } from "../svg/diagram-appearance.ts";
 import { stackItems } from "../svg/stack-items.ts";
 import { addDetails, type ShownText } from "./bracketed-details.ts";
@@ -48,12 +47,11 @@ export interface ExportArrow extends ExportElement {
 
 /**
  * Converts a design for export to diagram editors. Returns shapes in back-to-front order, routed connections and arrows,
- * and the rest of the design file.
+ * and the rest of the design file. Write the records and the rest only for an input from `withEmbeddedDesign`.
  */
 export function buildExportCanvas(input: ExportInput) {
   const { isContainer } = kindDirectory;
-  const outgoing = outgoingDesign(input.design);
-  const scene = sceneOf(withAllExpanded(withLiveTables(outgoing, catalog), isContainer), isContainer);
+  const scene = sceneOf(withAllExpanded(withLiveTables(input.design, catalog), isContainer), isContainer);
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
   const groups = collapsedViewOf(design);
@@ -82,7 +80,7 @@ export function buildExportCanvas(input: ExportInput) {
   for (const item of scene.annotations) {
     const { id, type, text: label = "", ends = [], pinnedTo = "" } = item.annotation;
     const key = keyOf(id);
-    const record = { ...item.annotation, text: outgoing.annotations.get(id)?.text };
+    const record = { ...item.annotation, text: input.design.annotations.get(id)?.text };
     if (type === "arrow") {
       const [source = "", target = ""] = ends.map((end) => keyOf(attachedItemId(end)));
       const style = styleOf(item.annotation, { line: "straight", heads: "end", dash: "dotted" });

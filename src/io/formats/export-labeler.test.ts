@@ -118,7 +118,7 @@ test.each([
   ["extended after its details", "API&#10;[4 instances] v2", "API v2", false],
   ["given another count", "API&#10;[9 instances]", "API", true],
 ])("imports a shape that was %s", (_, label, name, hasWarning) => {
-  const read = open("a.drawio", writeDrawio(input).replace("API&#10;[4 instances]", label));
+  const read = open("a.drawio", writeDrawio({ ...input, embedDesign: true }).replace("API&#10;[4 instances]", label));
   expect(read.value.nodes.get("api")).toMatchObject({ name, settings: { instances: 4 } });
   expect(JSON.stringify(read.notes ?? []).includes("text in brackets")).toBe(hasWarning);
   expect(printDesignFile(read.value)).not.toContain("exportedDetails");
@@ -150,7 +150,7 @@ describe("products that the names don't show", () => {
      sweep -> books (relational database, product name: MySQL) with 2 read replicas
      sweep -> pricing (service, product name: Django) x3`,
   ).value;
-  const exported = { design: original, report: reportOf(original) };
+  const exported = { design: original, report: reportOf(original), embedDesign: true };
   const products = ["Lambda", "DynamoDB", "Amazon Cognito", "Stripe", "MySQL", "Django"];
 
   test.each([

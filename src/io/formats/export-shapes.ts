@@ -43,7 +43,7 @@ interface Badge {
 
 /** All positions are in absolute canvas coordinates. */
 export interface ExportShape extends ExportElement {
-  /** The type, and the reason for the component if it has one. */
+  /** The type of the item, or the alt text of an image. */
   readonly description: string;
   readonly form: ShapeClass | "note" | "text" | "frame" | "image" | "stroke";
   readonly parent?: string | undefined;
@@ -80,7 +80,7 @@ export function toNodeShape(outlineNode: OutlineNode, box: Box, context: ShapeCo
     parent,
     box,
     isClient: form === "person",
-    description: joinNonEmpty([type, node.reason], ": "),
+    description: type,
   };
   const appearance = drawn && appearanceOf(node, box, drawn, context.design);
   if (appearance !== undefined) return { ...common, form, ...appearance, record: { ...node, ...appearance.record } };

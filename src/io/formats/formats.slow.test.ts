@@ -6,6 +6,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { exportTestDesigns, hostileDesign, manyScriptsDesign, reportOf } from "#tests/support/io/sample-designs.ts";
 import { writeCompose } from "./compose/write.ts";
@@ -24,7 +25,7 @@ function openDesign(text: string, name?: string): Design {
   return read.value;
 }
 
-const exportInput = (design: Design) => ({ design, report: null });
+const exportInput = (design: Design) => ({ design, report: null, embedDesign: true });
 const describeNodes = ({ nodes }: Design) =>
   [...nodes.values()].map(({ name, kind, parent }) => `${name}: ${kind} in ${parent}`).sort();
 
@@ -45,7 +46,7 @@ describe.each([
   test("round-trips every design", async () => {
     for (const design of await exportTestDesigns()) {
       expect(printDesignFile(openDesign(write(exportInput(design))))).toBe(
-        printDesignFile(sceneOf(design, kindDirectory.isContainer).design),
+        printEmbeddedDesign(sceneOf(design, kindDirectory.isContainer).design),
       );
     }
   });

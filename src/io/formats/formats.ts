@@ -20,6 +20,8 @@ export interface ExportInput {
   readonly isSketch?: boolean | undefined;
   /** Without these, an icon in a drawing is its type's glyph. */
   readonly logos?: Logos | undefined;
+  /** Makes a drawing carry the design's data, so that importing it restores the design. */
+  readonly embedDesign?: boolean | undefined;
 }
 
 /**
@@ -53,10 +55,12 @@ export interface Format {
   /** Returns one sentence for each kind of visible detail that this design loses, beyond `loses`. */
   readonly describeLosses?: (input: ExportInput) => Promise<readonly string[]>;
   readonly reader?: ReaderEntry;
+  /** True if `write` reads `embedDesign`. */
+  readonly canEmbedDesign?: true;
 }
 
 const drawingContents =
-  "The diagram with counts, conditions, styles, icons, images, and notes. Importing it again restores settings and journeys.";
+  "The diagram with counts, conditions, styles, icons, images, and notes. If you include the design, importing it again restores settings and journeys.";
 
 const registry: readonly [Format, ...(Format | { readonly title: string; readonly reader: ReaderEntry })[]] = [
   {
@@ -79,6 +83,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     extension: "drawio",
     preserves: drawingContents,
     loses: "Gauges and metrics.",
+    canEmbedDesign: true,
     describeLosses: async (input) => (await import("./drawio/write.ts")).describeDrawioLosses(input),
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
     reader: { folder: "drawio", order: 1, fileTypes: [".drawio", ".xml"] },
@@ -88,6 +93,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     extension: "excalidraw",
     preserves: drawingContents,
     loses: "Gauges and metrics.",
+    canEmbedDesign: true,
     describeLosses: async (input) => (await import("./excalidraw/export-losses.ts")).describeExcalidrawLosses(input),
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
     reader: { folder: "excalidraw", order: 2, fileTypes: [".excalidraw"] },

@@ -15,8 +15,10 @@ import type { Logos } from "../logos/find-logo.ts";
 /** The inputs for building a report. */
 export interface ReportContext {
   readonly design: Design;
-  /** The design file that the report embeds, with the proposals to show. Defaults to `design`. */
+  /** The current design, with the proposals to show. Defaults to `design`. */
   readonly stored?: Design | undefined;
+  /** Set if the author asked to embed the design. See `printEmbeddedDesign`. */
+  readonly designFile?: string | undefined;
   /** Set if `design` is a proposal's. */
   readonly proposal?: Proposal | undefined;
   /** One comparison for each of `proposalGroups`. Absent if they weren't computed. */

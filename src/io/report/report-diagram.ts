@@ -16,11 +16,10 @@ import { isOverloadedNow } from "#src/core/results/loads-report.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
-import { printOutgoingDesign } from "../outgoing-design.ts";
 import { withoutLinks, withoutUnresolvedLinks } from "../svg/draw-links.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { proposalImage } from "../svg/proposal-image.ts";
-import { type RenderOptions, renderSvg } from "../svg/render-svg.ts";
+import { renderSvg } from "../svg/render-svg.ts";
 import { viewTitle } from "../svg/view-labels.ts";
 import { type Blocks, heading, type ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";
@@ -35,9 +34,9 @@ type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "log
 export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
   new Map([...nodes.keys()].map((id, index) => [id, `part-${index}`]));
 
-/** Renders the diagram within this height in points, or else on a page of its own. It embeds the design file. */
+/** Renders the diagram within this height in points, or else on a page of its own. It carries `designFile`. */
 export function buildPageDiagram(context: ReportContext, height: number): ReportDiagram {
-  const { design, stored = design } = context;
+  const { designFile } = context;
   const printer = pagePrinterOf(context);
   const printed =
     printer.inline(height) ??
@@ -46,7 +45,7 @@ export function buildPageDiagram(context: ReportContext, height: number): Report
     ...describeDiagram(context, "Diagram"),
     ...printed,
     anchor: mainDiagramAnchor,
-    svg: embedInSvg(printed.svg, printOutgoingDesign(stored)),
+    svg: designFile === undefined ? printed.svg : embedInSvg(printed.svg, designFile),
   };
 }
 
@@ -130,18 +129,18 @@ export function buildStressDiagrams(context: ReportContext, height: number): rea
   });
 }
 
-/** Renders the diagram at the report's load, with the design file embedded. By default, it shows every component. */
+/** Renders the diagram at the report's load. By default, it shows every component. */
 export function buildReportDiagram(
   context: DiagramContext,
   name: string,
   isExpanded = true,
-  marked?: Pick<RenderOptions, "changes" | "source">,
+  changes?: MarkedChanges,
 ): ReportDiagram {
   const { design, catalog, report, logos, hasAllNumbers } = context;
-  const options = { theme: "page", logos, isExpanded, withSource: true, anchors: nodeAnchors(design) } as const;
+  const options = { theme: "page", logos, isExpanded, anchors: nodeAnchors(design) } as const;
   return {
     ...describeDiagram(context, name),
-    svg: renderSvg(design, catalog, report, { ...options, ...marked, hasAllNumbers }),
+    svg: renderSvg(design, catalog, report, { ...options, changes, hasAllNumbers }),
   };
 }
 

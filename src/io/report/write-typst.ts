@@ -39,13 +39,11 @@ export function writeTypst(
   const appendix = blocks.filter(({ type }) => type === "appendix");
   const [diagram] = blocks.flatMap((block) => (block.type === "pictures" ? block.items : []));
   const design = diagram === undefined ? null : readFromSvg(diagram.svg);
-  if (design !== null) files.set("design.plimsoll.json", design);
+  const attachment = attachDesign(design, files);
   const source = [
     `#set document(title: ${toStringLiteral(title)}, date: datetime(year: ${year}, month: ${month}, day: ${day}))`,
     typstStyle(paper, design !== null),
-    design === null
-      ? ""
-      : '#pdf.attach("design.plimsoll.json", relationship: "source", mime-type: "application/json", description: "Design file")',
+    attachment,
     renderBlocks(
       blocks.filter(({ type }) => type !== "appendix"),
       draw,
@@ -56,6 +54,13 @@ export function writeTypst(
     renderBlocks(appendix, draw),
   ].join("\n\n");
   return { source, files };
+}
+
+/** Adds a design file to a document's files, and returns the markup that attaches it to the PDF. */
+export function attachDesign(designFile: string | null, files: Map<string, string>): string {
+  if (designFile === null) return "";
+  files.set("design.plimsoll.json", designFile);
+  return '#pdf.attach("design.plimsoll.json", relationship: "source", mime-type: "application/json", description: "Design file")';
 }
 
 type Draw = (image: ReportImage) => string;

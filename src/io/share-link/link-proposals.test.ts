@@ -7,28 +7,28 @@ import { indexById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { proposedShop } from "#tests/support/design/proposed-shop.ts";
-import {
-  isSketchLink,
-  linkedLoad,
-  linkedProposalId,
-  packDesign,
-  unpackDesign,
-  withLoad,
-  withoutNotes,
-} from "./link.ts";
+import { isSketchLink, linkedLoad, linkedProposalId, packLink, unpackDesign, withLoad } from "./link.ts";
 
 const stored = proposedShop();
+const open = (data: string) => required(valueOrNull(unpackDesign(data, kindDirectory)), "the design");
 
-test.each([null, "cache", "nothing"])("a link opens on the proposal that it was made on: %s", (id) => {
-  const data = packDesign(stored, "", undefined, true, id);
-  const opened = required(valueOrNull(unpackDesign(data, kindDirectory)), "the design");
-  expect(printDesignFile(opened)).toBe(printDesignFile(stored));
-  expect(linkedProposalId(data, opened)).toBe(id);
-  expect(isSketchLink(data, opened)).toBe(true);
-});
+test.each([null, "cache", "nothing"])(
+  "a link opens on its proposal, and has the others on request: %s",
+  (proposalId) => {
+    const name = stored.proposals.get(proposalId ?? "")?.name;
+    for (const include of [[], ["proposals"]] as const) {
+      const data = packLink(stored, { proposalId, include, isSketch: true });
+      const opened = open(data);
+      const names = Array.from(opened.proposals.values(), (proposal) => proposal.name);
+      expect(names).toEqual(include.length > 0 ? ["Add cache", "Do nothing"] : [name ?? []].flat());
+      expect(opened.proposals.get(linkedProposalId(data, opened) ?? "")?.name).toBe(name);
+      expect(isSketchLink(data, opened)).toBe(true);
+    }
+  },
+);
 
 test("a link opens on the current design if its proposal doesn't exist", () => {
-  expect(linkedProposalId(`${packDesign(stored)}/proposal9`, stored)).toBeNull();
+  expect(linkedProposalId(`${packLink(stored)}/proposal9`, stored)).toBeNull();
 });
 
 test("a link without notes keeps a proposal's changes, but not its note or the notes that it adds", () => {
@@ -39,19 +39,21 @@ test("a link without notes keeps a proposal's changes, but not its note or the n
   const proposed = { ...applyProposal(stored, proposal).design, annotations };
   const noted = required(valueOrNull(saveProposal(stored, { ...proposal, proposed })), "the design");
   expect(printDesignFile(noted)).toMatch(/Ask finance/);
-  const file = printDesignFile(withoutNotes(noted));
+  const file = printDesignFile(open(packLink(noted, { proposalId: "cache" })));
   expect(file).toContain("Hot cache");
   expect(file).not.toMatch(/Reads repeat|Ask finance/);
+  const withNotes = printDesignFile(open(packLink(noted, { proposalId: "cache", include: ["notes"] })));
+  expect(withNotes).toMatch(/Reads repeat.*Ask finance/s);
 });
 
 test.each([0.1, 1, 4.87805, 100])("a link opens at the load that it was made at: %d", (load) => {
-  const data = withLoad(packDesign(stored, "", undefined, false, "cache"), load);
-  const opened = required(valueOrNull(unpackDesign(data, kindDirectory)), "the design");
+  const data = withLoad(packLink(stored, { proposalId: "cache" }), load);
+  const opened = open(data);
   expect(linkedProposalId(data, opened)).toBe("cache");
   for (const received of [data, `${data}.`, data.replaceAll(".", "%2E")]) expect(linkedLoad(received)).toBe(load);
 });
 
 test("a link opens at peak load if its load is missing, and within the slider's range otherwise", () => {
   const suffixes = ["", "/load", "/load-2", "/load0", `/load${"9".repeat(400)}`];
-  expect(suffixes.map((suffix) => linkedLoad(packDesign(stored) + suffix))).toEqual([1, 1, 1, 0.1, 100]);
+  expect(suffixes.map((suffix) => linkedLoad(packLink(stored) + suffix))).toEqual([1, 1, 1, 0.1, 100]);
 });

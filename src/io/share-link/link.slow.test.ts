@@ -7,7 +7,9 @@ import { indexById } from "#src/core/util/collections.ts";
 import { whiteboardDesign } from "#tests/support/design/styled-designs.ts";
 import { exportTestDesigns, manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { isSketchLink, linkedView, linkLimits, packDesign, unpackDesign, withoutNotes } from "./link.ts";
+import { withoutNotes } from "../outgoing/without-notes.ts";
+import { linkExtras, outgoingDesign } from "../outgoing-design.ts";
+import { isSketchLink, linkedView, linkLimits, packDesignFile, packLink, unpackDesign } from "./link.ts";
 import { repairFragment } from "./repair-fragment.ts";
 
 function openLink(data: string): string {
@@ -16,13 +18,14 @@ function openLink(data: string): string {
 }
 
 const linkOf = (text: string) => `d1.${deflateRawSync(text).toString("base64url")}`;
-const validLink = packDesign(manyScriptsDesign());
+const validLink = packDesignFile(manyScriptsDesign());
 
 test("every design round-trips through a share link that is short enough for chat apps", async () => {
   for (const design of await exportTestDesigns()) {
-    for (const sent of [design, withoutNotes(design)]) {
-      const data = packDesign(sent);
-      expect(openLink(data)).toBe(printDesignFile(sent));
+    expect(openLink(packDesignFile(design))).toBe(printDesignFile(design));
+    for (const include of [[], linkExtras]) {
+      const data = packLink(design, { include });
+      expect(openLink(data)).toBe(printDesignFile(outgoingDesign(design, { type: "link", include })));
       expect(data.length, design.name).toBeLessThan(linkLimits.chats);
     }
   }
@@ -35,18 +38,18 @@ test("a share link uses plain deflate, and tolerates inserted line breaks and tr
 
 test("a share link keeps the zone count and the discount", () => {
   const fields = { requirements: { zones: 3 }, prices: { discount: 0.3 } };
-  const link = packDesign(withoutNotes({ ...manyScriptsDesign(), ...fields }));
+  const link = packLink({ ...manyScriptsDesign(), ...fields });
   expect(unpackDesign(link, kindDirectory)).toMatchObject({ value: fields });
 });
 
 const withViews = { ...manyScriptsDesign(), views: indexById([{ id: "reads" }, { id: "写入." }]) };
-const viewLink = packDesign(withViews, "写入.");
+const viewLink = packLink(withViews, { viewId: "写入.", include: ["views"] });
 
 test("a share link opens on its view, or on the main diagram if it names none that exists", () => {
-  expect(openLink(viewLink)).toBe(printDesignFile(withViews));
+  expect(openLink(viewLink)).toContain("写入.");
   expect(linkedView(`${viewLink}).`, withViews)?.id).toBe("写入.");
-  const plain = packDesign(withViews);
-  expect(packDesign(withViews, "deleted")).toBe(plain);
+  const plain = packLink(withViews, { include: ["views"] });
+  expect(packLink(withViews, { viewId: "deleted", include: ["views"] })).toBe(plain);
   for (const suffix of ["", "/view0", "/view3", "/other"])
     expect(linkedView(plain + suffix, withViews)).toBeUndefined();
 });
@@ -84,11 +87,11 @@ test("repairing a link leaves an encoded name intact", () => {
 test("a share link never ends with punctuation", () => {
   const shop = manyScriptsDesign();
   const designs = Array.from({ length: 200 }, (_, index) => ({ ...shop, name: `${index ** 3}` }));
-  const padded = designs.filter((design) => /[-_](?:AA)?$/.test(packDesign(design)));
+  const padded = designs.filter((design) => /[-_](?:AA)?$/.test(packDesignFile(design)));
   expect(padded.length).toBeGreaterThan(0);
   for (const design of padded) {
-    expect(packDesign(design)).toMatch(/AA$/);
-    expect(openLink(packDesign(design))).toBe(printDesignFile(design));
+    expect(packDesignFile(design)).toMatch(/AA$/);
+    expect(openLink(packDesignFile(design))).toBe(printDesignFile(design));
   }
 });
 
@@ -109,8 +112,8 @@ test("an invalid share link reports the reason", async () => {
 test("a link opens without analysis if it was shared that way, or has no traffic", () => {
   const rated = sketchFrom("users 10/s -> api");
   const plain = sketchFrom("users -> api");
-  const link = packDesign(rated, "", undefined, true);
+  const link = packLink(rated, { isSketch: true });
   expect(openLink(link)).toBe(printDesignFile(rated));
-  expect([isSketchLink(link, rated), isSketchLink(packDesign(rated), rated)]).toEqual([true, false]);
-  expect(isSketchLink(packDesign(plain), plain)).toBe(true);
+  expect([isSketchLink(link, rated), isSketchLink(packLink(rated), rated)]).toEqual([true, false]);
+  expect(isSketchLink(packLink(plain), plain)).toBe(true);
 });

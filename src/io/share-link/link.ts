@@ -1,22 +1,18 @@
 import { deflateSync, Inflate } from "fflate";
 import { hasTraffic } from "#src/analysis/compile/journey-rates.ts";
-import { applyProposal, withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
-import { saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
-import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Annotation, Design } from "#src/core/design/document.ts";
+import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
+import type { Design, Table } from "#src/core/design/document.ts";
 import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { loadRange } from "#src/core/design/limits.ts";
-import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
-import { idsOf, indexById, mapValues } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
-import { outgoingDesign } from "../outgoing-design.ts";
+import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { type LinkDestination, outgoingDesign, sharedContents } from "../outgoing-design.ts";
 import { decompress } from "../png-design.ts";
 import { repairFragment } from "./repair-fragment.ts";
 
@@ -28,30 +24,42 @@ const maxBytes = 5_000_000;
 /** The longest URL, in characters, that each medium delivers intact. */
 export const linkLimits = { mail: 2000, chats: 3900, documents: 8000 } as const;
 
-/**
- * Encodes a design as the payload of a share link, which opens on the given view or else on the main diagram.
- * @param isSketch opens it with the analysis off
- * @param proposalId opens it on this proposal, which can have views of its own
- */
-export function packDesign(
-  design: Design,
-  viewId = "",
-  wording?: StoredText,
-  isSketch = false,
-  proposalId: string | null = null,
-): string {
-  const file = JSON.stringify(designToValue(outgoingDesign(design, wording)));
-  const packed = deflateSync(new TextEncoder().encode(file), { level: 9 });
-  const text = toBase64Url(packed);
-  // A number survives chat apps better than an ID, which can have any letter and end with punctuation.
-  const proposal = design.proposals.get(proposalId ?? "");
-  const proposalSuffix = proposal ? `/proposal${[...design.proposals.values()].indexOf(proposal) + 1}` : "";
-  const opened = proposal ? applyProposal(design, proposal).design : design;
-  const viewNumber = [...opened.views.keys()].indexOf(viewId) + 1;
-  const view = viewNumber > 0 ? `/view${viewNumber}` : "";
-  const mode = isSketch && hasTraffic(opened) ? sketchSuffix : "";
+interface LinkOptions extends Omit<LinkDestination, "type"> {
+  /** Opens the link with the analysis off. */
+  readonly isSketch?: boolean;
+}
+
+/** Returns the payload of a share link, which opens on the given proposal and view. */
+export function packLink(stored: Design, { isSketch = false, ...choices }: LinkOptions = {}): string {
+  const link = { type: "link", ...choices } as const;
+  // This design has the stored IDs, and its records are in the same order as the link's.
+  const contents = sharedContents(stored, link);
+  const proposal = contents.proposals.get(link.proposalId ?? "");
+  const opened = proposal ? applyProposal(contents, proposal).design : contents;
+  const suffixes = [
+    suffixFor("proposal", contents.proposals, proposal?.id),
+    suffixFor("view", opened.views, link.viewId),
+    isSketch && hasTraffic(opened) ? sketchSuffix : "",
+  ];
+  return encodeDesign(outgoingDesign(stored, link)) + suffixes.join("");
+}
+
+/** A number survives chat apps better than an ID, which can have any letter and end with punctuation. */
+function suffixFor(noun: string, table: Table<unknown>, id = ""): string {
+  const number = [...table.keys()].indexOf(id) + 1;
+  return number > 0 ? `/${noun}${number}` : "";
+}
+
+/** Returns a payload that has all of a design file, for opening that file in its owner's editor. */
+export function packDesignFile(stored: Design, wording?: StoredText): string {
+  return encodeDesign(outgoingDesign(stored, { type: "file", wording }));
+}
+
+function encodeDesign(design: Design): string {
+  const file = JSON.stringify(designToValue(design));
+  const text = toBase64Url(deflateSync(new TextEncoder().encode(file), { level: 9 }));
   // Apps leave trailing punctuation out of a link. "AA" is a zero byte after the stream's end, which decoders ignore.
-  return `${encodingPrefix}${text}${/[-_]$/.test(text) ? "AA" : ""}${proposalSuffix}${view}${mode}`;
+  return `${encodingPrefix}${text}${/[-_]$/.test(text) ? "AA" : ""}`;
 }
 
 /** Makes a payload open at a multiple of the peak load. */
@@ -99,34 +107,4 @@ export function unpackDesign(payload: string, kinds: KindDirectory): Result<Desi
   const read = readDesignFile(new TextDecoder().decode(bytes), kinds);
   if (read.ok) return succeed(read.value);
   return fail(`This link has a design that can't be read: ${mainProblemOf(read.problem)?.message}`);
-}
-
-/** Removes notes, images, and other documentation to shorten a link. Metrics and risks don't change. */
-export function withoutNotes(design: Design): Design {
-  let result = omitDocumentation(withoutProposals(design));
-  for (const proposal of design.proposals.values()) {
-    const proposed = omitDocumentation(applyProposal(design, proposal).design);
-    result = valueOrNull(saveProposal(result, { id: proposal.id, name: proposal.name, proposed })) ?? result;
-  }
-  return result;
-}
-
-function omitDocumentation(design: Design): Design {
-  return {
-    ...omit(omit(design, "about"), "text"),
-    nodes: mapValues(design.nodes, (node) => omit(omit(node, "reason"), "failureAnswers")),
-    annotations: indexById(omitNotes([...design.annotations.values()])),
-    views: mapValues(design.views, (view) => withViewFields(view, { annotations: omitNotes(view.annotations) })),
-    decisions: new Map([...design.decisions].filter(([, { accepts }]) => accepts !== undefined)),
-    endpoints: mapValues(design.endpoints, (endpoint) => omit(endpoint, "summary")),
-    images: new Map(),
-  };
-}
-
-/** Removes one diagram's notes and images, and the arrows that are attached to them. */
-function omitNotes(annotations: readonly Annotation[] = []): readonly Annotation[] {
-  const notes = new Set(idsOf(annotations.filter(({ type }) => type === "note" || type === "image")));
-  return annotations.filter(
-    ({ id, ends = [] }) => !notes.has(id) && !ends.some((end) => "at" in end && notes.has(end.at)),
-  );
 }

@@ -13,7 +13,7 @@ const design = shopDesign("orders");
 const report = reportOf(design);
 
 function textOf(options: Partial<RenderOptions> = {}): string {
-  const svg = renderSvg(design, catalog, report, { theme: "light", withSource: false, ...options });
+  const svg = renderSvg(design, catalog, report, { theme: "light", ...options });
   const texts = readXml(svg).flatMap(({ name, text }) => (name === "text" ? text : []));
   return texts.join(" ").replace(/\s/g, " ");
 }

@@ -20,7 +20,7 @@ const wide: Design = {
   ]),
   annotations: indexById([{ id: "hint", type: "text", textSize: "small", text: "Draft", position: { x: 0, y: 400 } }]),
 };
-const svg = renderSvg(wide, catalog, null, { theme: "light", withSource: false, isSketch: true, fitsColumn: true });
+const svg = renderSvg(wide, catalog, null, { theme: "light", isSketch: true, fitsColumn: true });
 
 test.each(["Orders", "Europe", "post"])("%s is at least 9 px in an 800 px column", (text) => {
   const [, width] = / width="([\d.]+)"/.exec(svg) ?? [];

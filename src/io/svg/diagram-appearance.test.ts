@@ -13,7 +13,7 @@ test.each([false, true])(
   "draws a store's entities, and their staleness only with metrics (column: %s)",
   (fitsColumn) => {
     const draw = (isSketch: boolean): string =>
-      renderSvg(shop, catalog, reportOf(shop), { theme: "light", withSource: false, isSketch, fitsColumn });
+      renderSvg(shop, catalog, reportOf(shop), { theme: "light", isSketch, fitsColumn });
     const [sketch, analyzed] = [draw(true), draw(false)];
     for (const text of ["Order, by user_id", "8 shards"]) expect(sketch).toContain(`>${text}<`);
     expect(sketch).toContain(">Order<");

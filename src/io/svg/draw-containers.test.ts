@@ -52,7 +52,6 @@ test("a title has 10 px in an 800 px column, and ends above the members", () => 
   ]);
   const svg = renderSvg({ ...emptyDesign(), nodes }, catalog, null, {
     theme: "light",
-    withSource: false,
     fitsColumn: true,
   });
   const title = /<text[^>]*>Public subnet</.exec(svg)?.[0] ?? "";

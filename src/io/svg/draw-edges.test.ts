@@ -51,7 +51,7 @@ test("a colored line still shows its mode and state", () => {
 test("an image with metrics has traffic widths and their key, even without a legend", () => {
   const design = sketchFrom("users reads 1000/s -> api\napi -> search: 1%\napi -> ledger: x0");
   const render = (isSketch: boolean): string =>
-    renderSvg(design, catalog, reportOf(design), { theme: "light", withSource: false, isSketch });
+    renderSvg(design, catalog, reportOf(design), { theme: "light", isSketch });
   const widths = render(false).matchAll(new RegExp(`stroke="${palettes.light.flow}" stroke-width="(.+?)"`, "g"));
   expect(Array.from(widths, ([, width]) => Number(width))).toEqual([13.6, 2.6, 13.6, 7.1, 2.6]);
   expect(render(false)).toContain(">200/s<");
@@ -83,7 +83,7 @@ test("a label has its chosen position and size", () => {
 });
 
 test("an image contains a whole curve", () => {
-  const svg = renderSvg(chain({ line: "curved", bend: 300 }), catalog, null, { theme: "light", withSource: false });
+  const svg = renderSvg(chain({ line: "curved", bend: 300 }), catalog, null, { theme: "light" });
   const [, top, height] = required(/viewBox="\S+ (\S+) \S+ (\S+)"/.exec(svg), "a view box");
   expect(Number(top) + Number(height)).toBeGreaterThan(338);
 });

@@ -13,7 +13,7 @@ import { sampleOf } from "#tests/support/sample-size.ts";
 import { templates } from "../templates/templates.ts";
 import { renderSvg } from "./render-svg.ts";
 
-const options = { theme: "light", background: "transparent", withSource: false } as const;
+const options = { theme: "light", background: "transparent" } as const;
 
 /** Returns the boxes of the cards, their stacked sheets, and the edge labels in the SVG. */
 function renderedBoxes(svg: string): { readonly nodes: readonly Box[]; readonly labels: readonly Box[] } {

@@ -4,17 +4,17 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml } from "#tests/support/io/xml.ts";
-import { readFromSvg } from "../embedded-design.ts";
+import { embedInSvg, readFromSvg } from "../embedded-design.ts";
 import { readInterFiles } from "../font/read-inter-files.ts";
 import { readWoff } from "../font/woff-font.ts";
 import { embedFont, embedFontFrom } from "./embed-font.ts";
 import { renderSvg } from "./render-svg.ts";
 
-const options = { theme: "light", withSource: true } as const;
+const options = { theme: "light" } as const;
 
 test("embedFont embeds only the characters that the SVG uses", async () => {
   const design = { ...(await templateDesign("url-shortener")), name: "Kürzer & <besser>" };
-  const svg = renderSvg(design, catalog, reportOf(design), options);
+  const svg = embedInSvg(renderSvg(design, catalog, reportOf(design), options), "a design file");
   const withFont = await embedFont(svg);
   expect(withFont.length - svg.length).toBeLessThan(20_000);
   expect(readFromSvg(withFont)).toBe(readFromSvg(svg));

@@ -15,7 +15,7 @@ const stored = proposedShop();
 const { design, changes } = proposalImage(stored, "cache", catalog);
 
 function render(drawn: Design, options: Partial<RenderOptions>): string {
-  return renderSvg(drawn, catalog, null, { theme: "light", withSource: false, isSketch: true, ...options });
+  return renderSvg(drawn, catalog, null, { theme: "light", isSketch: true, ...options });
 }
 
 const tagsIn = (svg: string): string[] =>
@@ -65,9 +65,4 @@ test("draws the same image as the current design if a proposal has no changes", 
 
 test("doesn't reveal removed components in an image of a selection", () => {
   expect(render(design, { changes, selection: design })).not.toContain("Legacy");
-});
-
-test("embeds the design that has the proposal", () => {
-  const [, encoded = ""] = /"base64">([^<]+)/.exec(render(design, { changes, withSource: true, source: stored })) ?? [];
-  expect(atob(encoded)).toContain("Reads repeat.");
 });

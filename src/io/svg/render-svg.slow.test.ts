@@ -15,7 +15,7 @@ import { templates } from "../templates/templates.ts";
 import { renderSvg } from "./render-svg.ts";
 import { renderThumbnailSvg } from "./thumbnail-svg.ts";
 
-const plain = { theme: "light", logos: allLogos, withSource: false } as const;
+const plain = { theme: "light", logos: allLogos } as const;
 
 const elements = new Set(["svg", "title", "defs", "pattern", "rect", "g", "path", "circle", "text", "use"]);
 const iconElements = new Set(["ellipse", "line", "polyline", "linearGradient", "radialGradient", "stop"]);
@@ -63,10 +63,9 @@ describe("renderSvg", () => {
   test("is deterministic", async () => {
     const design = await templateDesign("three-tier-vpc");
     const report = reportOf(design);
-    const options = { ...plain, withSource: true };
     // A copy bypasses the cache of reports.
     const again = reportOf({ ...design });
-    expect(renderSvg(design, catalog, report, options)).toBe(renderSvg(design, catalog, again, options));
+    expect(renderSvg(design, catalog, report, plain)).toBe(renderSvg(design, catalog, again, plain));
   });
 
   test("shows names, sizes, numbers, and the first limit", async () => {

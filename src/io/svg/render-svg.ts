@@ -38,8 +38,6 @@ import { drawnNodeOf, isShapeAnnotation } from "#src/core/design/style/shape-ann
 import { isShape, outlineOf } from "#src/core/design/style/shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
-import { embedInSvg } from "../embedded-design.ts";
-import { printOutgoingDesign } from "../outgoing-design.ts";
 import { columnLevelOf, columnZoomOf, iconNameSizeOf, legibleSizeOf } from "./column-fit.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, drawEnlargedNote } from "./draw-annotation.ts";
@@ -88,10 +86,6 @@ export interface RenderOptions extends AppearanceOptions {
   readonly selection?: Design | null;
   /** Adds a legend of the styles that the diagram uses. */
   readonly hasLegend?: boolean;
-  /** Embeds the design file in the SVG metadata, so that the image can be reopened. */
-  readonly withSource: boolean;
-  /** The design to embed, if it isn't the drawn one: a proposal's image embeds the design that has the proposal. */
-  readonly source?: Design | undefined;
   /** Draws compact cards and omits connection labels and annotations, for diagrams that are scaled far down. */
   readonly isOverview?: boolean;
   /** The scale at which the diagram will be shown. Defaults to 1. */
@@ -145,8 +139,7 @@ export function renderSvg(
     [svgRoot(view, design.name, drawn.hasLinks), background, drawn.body, titleAndLegend, "</svg>"],
     "\n",
   );
-  const source = options.source ?? design.shown?.main ?? design;
-  return `${options.withSource ? embedInSvg(svg, printOutgoingDesign(source)) : svg}\n`;
+  return `${svg}\n`;
 }
 
 /** Positions are in canvas units. */
@@ -175,7 +168,7 @@ export function drawDiagram(
   design: Design,
   catalog: Catalog,
   report: DiagramMetrics | null,
-  options: Omit<RenderOptions, "withSource" | "title" | "hasLegend">,
+  options: Omit<RenderOptions, "title" | "hasLegend">,
 ): DrawnDiagram {
   const { theme, background, isOverview = false, fitsColumn = false } = options;
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;

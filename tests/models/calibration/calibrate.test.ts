@@ -11,7 +11,7 @@ import { duplicateItems } from "#src/core/design/commands/insert-copies.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { calibrationStatusOf, type Measurement } from "#src/core/design/measurements.ts";
-import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { packDesignFile, unpackDesign } from "#src/io/share-link/link.ts";
 import { api, browse, calibrated, designOf, shopFile } from "./fixtures.ts";
 
 const singleServer = { concurrency: 1, capacityPerSecond: 100, latencyMs: 10 };
@@ -176,7 +176,7 @@ test("measurements and labels survive a share link, a collaborator's change, und
   const { design } = calibrated(shopFile(), { target: api, measurements: [{ ratePerSecond: 10, meanMs: 30 }] });
   const { measurements, calibrated: fitted } = design.nodes.get("api") ?? {};
   expect([measurements, fitted]).not.toContain(undefined);
-  expect(unpackDesign(packDesign(design), kindDirectory)).toEqual({ ok: true, value: design });
+  expect(unpackDesign(packDesignFile(design), kindDirectory)).toEqual({ ok: true, value: design });
   const change = diffDesigns(before, design);
   expect(v.parse(changeSchema, change)).toEqual(change);
   expect(applyChange(design, invertChange(change))).toEqual(before);

@@ -7,6 +7,8 @@ import { readImageHeader } from "#src/core/design/image-header.ts";
 import { formatImageSize, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { editableFiles, generatorBytes, isExportedImage } from "#src/io/embedded-design.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
@@ -43,6 +45,7 @@ export async function addImages(
       session.notify("problem", formatUnsupportedError(file));
       continue;
     }
+    await explainExportedImage(session, file);
     const image = backWhiteLogo(decoded, limits.imageSide);
     const { images } = session.getDiagram();
     const shift = added.length * cascadeOffset;
@@ -69,6 +72,13 @@ export async function addImages(
     }
   }
   selectAndReveal(tools, added);
+}
+
+/** Someone who drops an exported diagram probably expects to edit it. */
+async function explainExportedImage(session: Session, file: File): Promise<void> {
+  const start = new Uint8Array(await file.slice(0, generatorBytes).arrayBuffer());
+  if (isExportedImage(start))
+    session.notify("info", `"${file.name}" is only an image. To edit its diagram, ask for ${editableFiles}.`);
 }
 
 export function formatUnsupportedError({ name, type }: File): string {

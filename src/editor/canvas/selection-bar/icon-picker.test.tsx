@@ -54,7 +54,7 @@ test("an icon card's own image is exported and copied, and leaves with its last 
   act(() => void session.run("Set icon", setIcon, { ids, icon }));
   expect(node("Orders")).toMatchObject({ cardStyle: "icon", size: iconCardSize, image: "icon" });
   const design = outgoingDesign(session.getDesign());
-  expect(renderSvg(design, catalog, null, { theme: "light", withSource: false })).toContain(data);
+  expect(renderSvg(design, catalog, null, { theme: "light" })).toContain(data);
   expect(copyFragment(design, ids).images).toEqual([icon]);
 
   act(() => void session.run("Set icon", setIcon, { ids, icon: null }));

@@ -1,6 +1,6 @@
 // @vitest-environment dom
 import { act, screen } from "@testing-library/react";
-import { expect, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
@@ -11,11 +11,10 @@ import { indexById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
-import { sharedDesign } from "#src/editor/shared/shared-design.ts";
-import { readFromSvg } from "#src/io/embedded-design.ts";
+import { embeddedDesignFile, setShareExtra } from "#src/editor/shared/shared-design.ts";
 import { formats } from "#src/io/formats/formats.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
-import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
+import { packLink, unpackDesign } from "#src/io/share-link/link.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { renderEditor } from "#tests/support/dom/render-editor.tsx";
 import { click } from "#tests/support/dom/user.ts";
@@ -23,7 +22,6 @@ import { markdownOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { sharedReportContext } from "../report-context.ts";
 import { waitForState } from "../wait-for-state.ts";
-import { FileTab } from "./file-tab.tsx";
 import { ProposalOptions } from "./proposal-options.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
 
@@ -50,25 +48,17 @@ const olderWithoutProposals = applyCommand(older, removeProposal, { id: "replace
 
 const previewText = (): string => screen.getByRole<HTMLTextAreaElement>("textbox", { name: "Export preview" }).value;
 
-async function openFileTab(design: Design): Promise<Session> {
-  const children = (
-    <>
-      <ProposalOptions tab="file" />
-      <FileTab />
-    </>
-  );
-  const { session } = await renderEditor(design, { children });
+async function openOptions(design: Design): Promise<Session> {
+  const { session } = await renderEditor(design, { children: <ProposalOptions tab="report" /> });
   await act(() => waitForState(session, ({ report }) => report !== null));
+  act(() => setShareExtra(session, "design", true));
   return session;
 }
 
+afterEach(() => localStorage.clear());
+
 function reportBlocks(session: Session, isFull: boolean) {
   return buildReport(sharedReportContext(session, isFull) ?? expect.unreachable(), { isFull }).blocks;
-}
-
-function embeddedInReport(session: Session): string {
-  const diagram = reportBlocks(session, false).find((block) => block.type === "pictures")?.items[0];
-  return readFromSvg(diagram?.svg ?? "") ?? expect.unreachable();
 }
 
 test.each([
@@ -76,39 +66,24 @@ test.each([
   ["that release 1.1 copied", older],
   ["that release 1.1 copied, and that was deleted", olderWithoutProposals],
 ])("a proposal %s leaves only with Include proposals", async (_, design) => {
-  const session = await openFileTab(design);
-  await screen.findByText(/Replace the billing vendor\.$/, { selector: "p" });
-  await expect.poll(previewText).toMatch(/Confidential/);
-  expect(markdownOf(reportBlocks(session, true))).toMatch(secret);
-  expect(embeddedInReport(session)).toMatch(secret);
-  for (const isFull of [false, true]) expect(markdownOf(reportBlocks(session, isFull))).not.toMatch(/Rejected alt/);
-
-  await click("switch", "Include proposals");
+  const session = await openOptions(design);
   await screen.findByText("No proposals are included.");
-  await expect.poll(previewText).toContain("Plain");
-  expect(previewText()).not.toMatch(secret);
-  const linked = valueOrNull(unpackDesign(packDesign(sharedDesign(session)), kindDirectory));
+  const linked = valueOrNull(unpackDesign(packLink(design, { include: ["notes"] }), kindDirectory));
   expect(printDesignFile(linked ?? expect.unreachable())).not.toMatch(secret);
   for (const isFull of [false, true]) expect(JSON.stringify(reportBlocks(session, isFull))).not.toMatch(secret);
-  expect(embeddedInReport(session)).not.toMatch(secret);
-  expect(printDesignFile(session.getStored())).toMatch(secret);
-});
+  expect(embeddedDesignFile(session)).toContain("Plain");
+  expect(embeddedDesignFile(session)).not.toMatch(secret);
 
-test("a proposal that's commented out leaves only with Include proposals, and other comments stay", async () => {
-  const [current = "", , ...block] = text.split("\n");
-  const lines = ["# Reviewed in May", current, ...block.map((line) => `# ${line}`), "# Next: search"];
-  await openFileTab({ ...withLayout(sketchFrom(current)), text: { lines } });
-  await screen.findByText("Includes Replace the billing vendor.");
-  await expect.poll(previewText).toMatch(/Confidential/);
   await click("switch", "Include proposals");
-  await screen.findByText("No proposals are included.");
-  await expect.poll(previewText).toMatch(/^(?!.*(?:billing|Confidential)).*Reviewed in May.*Next: search/s);
+  await screen.findByText(/Replace the billing vendor\.$/, { selector: "p" });
+  expect(markdownOf(reportBlocks(session, true))).toMatch(secret);
+  expect(embeddedDesignFile(session)).toMatch(secret);
+  for (const isFull of [false, true]) expect(markdownOf(reportBlocks(session, isFull))).not.toMatch(/Rejected alt/);
 });
 
 test("an alternative that the author wrote is shared without the proposals", async () => {
-  const session = await openFileTab(older);
-  await click("switch", "Include proposals");
-  await expect.poll(previewText).toContain("Use shards");
+  const session = await openOptions(older);
+  expect(embeddedDesignFile(session)).toContain("Use shards");
   expect(markdownOf(reportBlocks(session, false))).toContain("Alternative considered: Use shards.");
 });
 
@@ -119,6 +94,7 @@ test.each(["draw.io", "Excalidraw"])("an export to %s has no copied proposal", a
   await Promise.all([format?.write(input), format?.describeLosses?.(input)]);
   await renderEditor(older, { children: <ShareDialog initialTab="tools" extraTabs={[]} /> });
   await click("radio", tool);
+  await click("switch", "Include editable design");
   await expect.poll(previewText).toContain("Use shards");
   expect(previewText()).not.toMatch(secret);
 });

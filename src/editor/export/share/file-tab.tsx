@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import { designName } from "#src/core/design/names.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
-import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { labeledOptions } from "#src/editor/widgets/fields/options.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { writeDesignText } from "#src/io/live-text/proposals/write-proposals.ts";
@@ -16,7 +16,7 @@ import { useWording } from "./use-wording.ts";
 const fileFormats = labeledOptions({ "plimsoll.json": "JSON", "line.txt": "Text syntax" });
 
 export function FileTab() {
-  const design = useSharedDesign();
+  const design = useSession((state) => state.stored);
   const [extension, setExtension] = useState("plimsoll.json");
   const isText = extension === "line.txt";
   const { wording, isPending, problem } = useWording(design);
@@ -32,7 +32,7 @@ export function FileTab() {
       <div className={styles["options"]}>
         <SegmentedControl label="Format" value={extension} options={fileFormats} onChange={setExtension} />
       </div>
-      <TextExport text={text} extension={extension} note={note} />
+      <TextExport text={text} extension={extension} note={note} name={designName(design)} />
     </>
   );
 }
@@ -42,11 +42,14 @@ export function TextExport({
   text,
   extension,
   note,
+  name,
   extraHandlers = {},
 }: {
   readonly text: string | null;
   readonly extension: string;
   readonly note: string;
+  /** The file's name, without its extension. */
+  readonly name: string;
   readonly extraHandlers?: Readonly<Record<string, ShareHandler>>;
 }) {
   return (
@@ -58,8 +61,8 @@ export function TextExport({
         handlers={{
           Copy: copyHandler(text ?? "", "the text"),
           ...extraHandlers,
-          [`Download .${extension}`]: ({ stored }) => {
-            download(fileName(designName(stored), extension), text ?? "", "application/octet-stream");
+          [`Download .${extension}`]: () => {
+            download(fileName(name, extension), text ?? "", "application/octet-stream");
             return "";
           },
         }}

@@ -1,6 +1,7 @@
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { mainViewName } from "#src/core/design/views/view.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -17,6 +18,7 @@ import { copyForGitHub, copyPng } from "../copy-exports.ts";
 import { cropToSelection } from "../crop-to-selection.ts";
 import { downloadPng, downloadSvg, type ImageSubject, printDiagram } from "../export-files.ts";
 import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
+import { describeEmbedding, EmbedSwitch, useIncludes } from "./extra-switch.tsx";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
@@ -49,9 +51,14 @@ export function ImageTab() {
     ? { diagram, highlight, sequence, selection }
     : { diagram, subtitle: isAll ? mainViewName : "" };
   const subjects = [subject, ...others.map((other) => ({ diagram: other }))];
-  const note = isAll
-    ? "The PDF has one view per page. Images come in a ZIP file, and each embeds the whole design."
-    : "PNG and SVG files embed the whole design, so you can import them. Copied images don't.";
+  const embedsDesign = useIncludes("design") && selection === null;
+  const note = joinNonEmpty(
+    [
+      embedsDesign ? describeEmbedding("PNG and SVG files") : "Each image has only what it shows.",
+      isAll && "The PDF has one view per page. Images come in a ZIP file.",
+    ],
+    " ",
+  );
   return (
     <>
       <div className={styles["options"]}>
@@ -109,10 +116,11 @@ export function ImageTab() {
               onChange={(hasJourney) => setImagePreferences({ hasJourney })}
             />
           )}
+          {selection === null && <EmbedSwitch />}
         </div>
       </div>
       <ShareButtons
-        note={selection ? "An image of a selection doesn't embed the design." : note}
+        note={note}
         handlers={{
           ...(sequence !== null && {
             "Copy Mermaid": () => copyForGitHub(session, true),

@@ -1,7 +1,6 @@
 import { useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { usedImageIds } from "#src/core/design/images.ts";
 import { designName, recordName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { mainViewName } from "#src/core/design/views/view.ts";
@@ -11,7 +10,7 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { proposalState, storeOpenDesign } from "#src/editor/session/proposal-state.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { RemoteSetupLink } from "#src/editor/shared/public-link.tsx";
-import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
+import { linkExtrasIn, shareExtrasSlice } from "#src/editor/shared/shared-design.ts";
 import {
   isLocalhost,
   parseBaseUrl,
@@ -19,39 +18,40 @@ import {
   readTeamUrl,
   useConfiguredUrl,
 } from "#src/editor/shared/team-url.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDiagram, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
-import { linkLimits, packDesign, withLoad, withoutNotes } from "#src/io/share-link/link.ts";
+import { sharedContents } from "#src/io/outgoing-design.ts";
+import { linkLimits, packLink, withLoad } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { escapeXml } from "#src/io/svg/svg-text.ts";
+import { ExtraSwitch } from "./extra-switch.tsx";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons } from "./share-buttons.tsx";
-import { useWording } from "./use-wording.ts";
 
 export function LinkTab() {
-  const stored = useSharedDesign();
+  const stored = useSession((state) => state.stored);
   const proposalId = useSession((state) => state.proposalId);
   // These views include an open view that isn't saved.
   const { views, shown } = useDiagram();
   const [viewId, setViewId] = useState(shown?.view.id ?? "");
-  const [withNotes, setWithNotes] = useState(true);
+  const extras = useUi(shareExtrasSlice);
   const [enteredUrl, setEnteredUrl] = useState(readTeamUrl);
   const configuredUrl = useConfiguredUrl();
-  const design = useMemo(() => {
-    const whole = withViews(stored, proposalId, views);
-    return withNotes ? whole : withoutNotes(whole);
-  }, [stored, proposalId, views, withNotes]);
+  const whole = useMemo(() => withViews(stored, proposalId, views), [stored, proposalId, views]);
+  const choices = useMemo(() => ({ proposalId, viewId, include: linkExtrasIn(extras) }), [proposalId, viewId, extras]);
+  const design = useMemo(() => sharedContents(whole, { type: "link", ...choices }), [whole, choices]);
   const opened = useMemo(() => proposalState(design, proposalId).design, [design, proposalId]);
-  const { wording, isPending, problem } = useWording(design);
-  const isSketch = !useSession(shouldShowMetrics);
+  const showsMetrics = useSession(shouldShowMetrics);
+  const isCropped = viewId !== "" && !extras.includes("views");
+  const isSketch = isCropped || !showsMetrics;
   const packed = useMemo(
-    () => (hasImages(design) ? null : packDesign(design, viewId, wording, isSketch, proposalId)),
-    [design, viewId, wording, isSketch, proposalId],
+    () => (design.images.size > 0 ? null : packLink(whole, { ...choices, isSketch })),
+    [design, whole, choices, isSketch],
   );
   const load = useLoad();
   const data = packed === null || isSketch ? packed : withLoad(packed, load);
@@ -62,7 +62,12 @@ export function LinkTab() {
   const fitsInLink = data !== null && link.length <= linkLimits.documents;
   return (
     <>
-      <DiagramPreview design={diagramOf(opened, opened.views.get(viewId))} stored={design} withVerdict />
+      <DiagramPreview
+        design={diagramOf(opened, opened.views.get(viewId))}
+        stored={design}
+        isSketch={isSketch}
+        withVerdict
+      />
       {isLocalhost && configuredUrl === null && (
         <TextField
           label="Your team's Plimsoll URL"
@@ -83,9 +88,7 @@ export function LinkTab() {
           }}
         />
       )}
-      {isPending ? (
-        <p>Creating the link…</p>
-      ) : fitsInLink ? (
+      {fitsInLink ? (
         <>
           <input
             className={styles["link"]}
@@ -101,23 +104,26 @@ export function LinkTab() {
           tone="near"
           title={data === null ? "Links can't include images" : "This design is too large for a link"}
         >
-          Send the design file or the report instead{withNotes ? ", or exclude the notes" : ""}.
+          Send the design file or the report instead{extras.includes("notes") ? ", or exclude the notes" : ""}.
         </Banner>
       )}
       <div className={styles["options"]}>
         {views.size > 0 && (
-          <SelectField
-            label="Opens on"
-            value={viewId}
-            options={optionsById(views.values(), recordName, mainViewName)}
-            onChange={setViewId}
-          />
+          <>
+            <SelectField
+              label="View"
+              value={viewId}
+              options={optionsById(views.values(), recordName, mainViewName)}
+              onChange={setViewId}
+            />
+            <ExtraSwitch extra="views" label={viewsLabel(viewId !== "", showsMetrics)} />
+          </>
         )}
-        <SwitchField label="Include notes and rationale" checked={withNotes} onChange={setWithNotes} />
+        <ExtraSwitch extra="notes" label="Include notes, descriptions, and rationale" />
       </div>
       <ShareButtons
-        note={problem ?? "The link contains the whole design. Nothing is stored on a server."}
-        disabled={!fitsInLink || isPending === true}
+        note={`The link has ${isCropped ? "only this view" : "every component, with its settings"}. Nothing is stored on a server.`}
+        disabled={!fitsInLink}
         handlers={{
           "Copy embed code": copyHandler(embedCode, "the embed code"),
           "Copy link": copyHandler(link, "the link"),
@@ -127,7 +133,11 @@ export function LinkTab() {
   );
 }
 
-const hasImages = (design: Design): boolean => usedImageIds(design).some((id) => design.images.has(id));
+/** Metrics come from the whole design, so a link to one view has none. */
+function viewsLabel(showsView: boolean, showsMetrics: boolean): string {
+  if (!showsView) return "Include views";
+  return showsMetrics ? "Include hidden components and metrics" : "Include hidden components";
+}
 
 /** Replaces the views of the open proposal, or else of the current design. */
 function withViews(stored: Design, proposalId: string | null, views: Design["views"]): Design {

@@ -5,7 +5,6 @@ import { visibleSubset } from "#src/core/design/views/view.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useLogos } from "#src/editor/shared/components/use-logo.ts";
-import { useSharedDesign } from "#src/editor/shared/shared-design.ts";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
@@ -23,10 +22,12 @@ const maxPreviewNodes = 150;
 interface DiagramPreviewProps extends Omit<ImageSubject, "diagram"> {
   /** The design, or one of its views. */
   readonly design: Design;
-  /** The design with its proposals, if it differs from the one that Share exports. */
+  /** The design with its proposals, if it differs from the stored one. */
   readonly stored?: Design;
   readonly image?: ImagePreferences;
   readonly withVerdict?: boolean;
+  /** Hides the metrics, even if the editor shows them. */
+  readonly isSketch?: boolean;
 }
 
 export function DiagramPreview(props: DiagramPreviewProps) {
@@ -40,11 +41,11 @@ export function DiagramPreview(props: DiagramPreviewProps) {
     withVerdict,
   } = props;
   const design = diagram.shown?.main ?? diagram;
-  const shared = useSharedDesign();
-  const { stored = shared } = props;
+  const whole = useSession((state) => state.stored);
+  const { stored = whole } = props;
   const proposalId = useSession((state) => state.proposalId);
   const report = useFinishedReport();
-  const metricsVisibility = useSession((state) => state.metricsVisibility);
+  const metricsVisibility = useSession((state) => (props.isSketch ? "hidden" : state.metricsVisibility));
   const answers = useBackgroundAnalysis({ type: "answers", load: useLoad() }, Boolean(diagram.shown?.view.scenario));
   const { size } = (selection ?? visibleSubset(diagram)).nodes;
   const canPreview = Boolean(sequence) || size <= maxPreviewNodes;

@@ -4,31 +4,28 @@ import { listCopiedProposals } from "#src/core/design/proposals/copied-proposals
 import { currentDesignName } from "#src/core/design/proposals/proposal.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatShortList } from "#src/core/util/short-list.ts";
-import { includesProposalsSlice, setIncludesProposals, useSharedDesign } from "#src/editor/shared/shared-design.ts";
+import { sharedDesign } from "#src/editor/shared/shared-design.ts";
 import type { ShareTabId } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { optionsById } from "#src/editor/widgets/fields/options.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
-import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
-import { listCommentedProposals } from "#src/io/text-syntax/proposals/commented-proposals.ts";
+import { ExtraSwitch, useIncludes } from "./extra-switch.tsx";
 import styles from "./share.module.css";
 
-const tabsWithChoice: readonly ShareTabId[] = ["link", "picture", "report", "file"];
+const tabsThatShowOne: readonly ShareTabId[] = ["link", "picture", "report", "tools"];
 
 /** Chooses the proposal to show, and says which proposals the recipient gets. */
 export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNode {
   const session = useSessionCommands();
-  const proposals = useSession(({ stored }) => stored.proposals);
+  const stored = useSession((state) => state.stored);
   const openId = useSession(({ proposalId }) => proposalId);
-  const includesAll = useUi(includesProposalsSlice);
-  const hasCopies = useSession(
-    ({ stored }) => listCopiedProposals(stored).length + listCommentedProposals(stored).length > 0,
-  );
-  const shared = useSharedDesign();
+  const embedsDesign = useIncludes("design");
+  const { proposals } = stored;
+  const hasCopies = listCopiedProposals(stored).length > 0;
   if (proposals.size === 0 && !hasCopies) return null;
-  const hasChoice = tabsWithChoice.includes(tab);
-  if (!hasChoice && tab !== "tools") return <p>People who join can see every proposal.</p>;
+  if (tab === "file") return <p>The file has every proposal.</p>;
+  if (!tabsThatShowOne.includes(tab)) return <p>People who join can see every proposal.</p>;
+  const canIncludeOthers = tab === "link" || tab === "report" || (tab === "picture" && embedsDesign);
   const hasOthers = hasCopies || proposals.size > (openId === null ? 0 : 1);
   return (
     <div className={styles["options"]}>
@@ -40,23 +37,20 @@ export function ProposalOptions({ tab }: { readonly tab: ShareTabId }): ReactNod
           onChange={(id) => session.openProposal(id || null)}
         />
       )}
-      {hasChoice && hasOthers && (
-        <SwitchField
-          label={openId === null ? "Include proposals" : "Include other proposals"}
-          checked={includesAll}
-          onChange={(isOn) => setIncludesProposals(session, isOn)}
-        />
+      {canIncludeOthers && hasOthers && (
+        <ExtraSwitch extra="proposals" label={openId === null ? "Include proposals" : "Include other proposals"} />
       )}
-      <p className={styles["included"]} aria-live="polite">
-        {hasChoice ? describeIncluded(shared) : "Other tools get only this design, without proposals."}
-      </p>
+      {canIncludeOthers && (
+        <p className={styles["included"]} aria-live="polite">
+          {describeIncluded(sharedDesign(session))}
+        </p>
+      )}
     </div>
   );
 }
 
 function describeIncluded(shared: Design): string {
-  const listed = Array.from(shared.proposals.values(), ({ name }) => name);
-  const names = [...listed, ...listCommentedProposals(shared)];
+  const names = Array.from(shared.proposals.values(), ({ name }) => name);
   const copiedNames = listCopiedProposals(shared);
   const sentences = [
     names.length > 0 && `Includes ${formatShortList(names)}.`,

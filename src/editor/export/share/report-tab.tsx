@@ -1,18 +1,17 @@
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { setMetadata } from "#src/core/design/commands/design-commands.ts";
 import type { DesignMetadata } from "#src/core/design/design-metadata.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
-import { includesProposalsSlice, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { copySummary } from "../copy-exports.ts";
 import { downloadHtmlReport, downloadMarkdownReport, printReport } from "../export-report.ts";
 import { describeReportStatus, startReportAnalyses } from "../report-context.ts";
 import { requireReport } from "../require-report.ts";
+import { describeEmbedding, EmbedSwitch, useIncludes } from "./extra-switch.tsx";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
@@ -41,9 +40,8 @@ export function ReportTab() {
   // Snapshot the design so that the diagram doesn't rerender on every keystroke. This tab's fields don't affect the
   // diagram.
   const [design] = useState(session.getDesign());
-  const includesProposals = useUi(includesProposalsSlice);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `sharedDesign` reads the switch from the session.
-  const stored = useMemo(() => sharedDesign(session), [session, includesProposals]);
+  const [stored] = useState(session.getStored());
+  const embedsDesign = useIncludes("design");
   const about = useSession((state) => state.design.about);
   const blocker = useSession(requireReport);
   const isFull = useStore(preferences, ({ report }) => report.isFull);
@@ -74,6 +72,10 @@ export function ReportTab() {
         </div>
       </RiskDisclosure>
       <ReportOptions hasFullReport />
+      <div className={styles["options"]}>
+        <EmbedSwitch />
+        {embedsDesign && <p className={styles["included"]}>{describeEmbedding("The HTML file")}</p>}
+      </div>
       <ShareButtons
         note={blocker ?? statusNote}
         disabled={blocker !== null}

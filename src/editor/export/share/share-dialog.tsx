@@ -2,9 +2,7 @@ import { File, FileText, Image, Link, type LucideIcon, Presentation, Workflow } 
 import { Tabs } from "radix-ui";
 import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
-import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import { withDesignName } from "#src/core/design/names.ts";
-import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
@@ -25,6 +23,8 @@ import { onResolved } from "#src/editor/widgets/schedule.ts";
 import { type ExportInput, type Format, formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
 import { toFencedBlock } from "#src/io/formats/mermaid/write.ts";
 import { describeExportError } from "../describe-export-error.ts";
+import { shownDesignName } from "../shown-design-name.ts";
+import { describeEmbedding, EmbedSwitch, useIncludes } from "./extra-switch.tsx";
 import { FileTab, TextExport } from "./file-tab.tsx";
 import { ImageTab } from "./image-tab.tsx";
 import { LinkTab } from "./link-tab.tsx";
@@ -53,8 +53,7 @@ function ToolsTab() {
   const open = useDesign();
   const stored = useSession((state) => state.stored);
   const [chosen, viewField] = useViewChoice(allViews);
-  // Some formats embed the design, where no other tool would show its proposals.
-  const design = useMemo(() => withDesignName(withoutCopiedProposals(withoutProposals(open)), stored), [open, stored]);
+  const design = useMemo(() => withDesignName(open, stored), [open, stored]);
   const diagrams = useMemo(() => chosen.map(({ shown }) => diagramOf(design, shown?.view)), [design, chosen]);
   const report = useFinishedReport();
   const omitsAutoSizes = useIsRedacted();
@@ -64,13 +63,20 @@ function ToolsTab() {
   const [output, setOutput] = useState({ text: null as string | null, extension, note: "" });
   const format = formats.find((candidate) => candidate.extension === extension) ?? formats[0];
   const unfinishedNote = useUnfinishedNote(!isSketch || extension === "csv");
+  const embedDesign = useIncludes("design") && format.canEmbedDesign;
+  const [firstPage = open, ...otherPages] = extension === "drawio" ? chosen : [];
+  const name = shownDesignName(stored, { diagram: otherPages.length === 0 ? firstPage : open });
   useEffect(() => {
-    if (unfinishedNote !== null) return setOutput({ text: null, extension: format.extension, note: unfinishedNote });
-    const written = writeWithNote(format, { design, diagrams, report, table, omitsAutoSizes, isSketch }).catch(
-      (error: unknown) => ({ text: null, note: describeExportError(error) }),
-    );
+    // The last text can have more than the user now wants to share.
+    setOutput({ text: null, extension: format.extension, note: unfinishedNote ?? "" });
+    if (unfinishedNote !== null) return;
+    const input = { design, diagrams, report, table, omitsAutoSizes, isSketch, embedDesign };
+    const written = writeWithNote(format, input).catch((error: unknown) => ({
+      text: null,
+      note: describeExportError(error),
+    }));
     return onResolved(written, (result) => setOutput({ ...result, extension: format.extension }));
-  }, [format, design, diagrams, report, table, omitsAutoSizes, isSketch, unfinishedNote]);
+  }, [format, design, diagrams, report, table, omitsAutoSizes, isSketch, embedDesign, unfinishedNote]);
   return (
     <>
       <div className={styles["options"]}>
@@ -79,7 +85,17 @@ function ToolsTab() {
         {extension === "csv" && <SegmentedControl label="Table" value={table} options={tables} onChange={setTable} />}
       </div>
       <p>{format.preserves}</p>
-      <TextExport {...output} extraHandlers={output.extension === "mmd" ? gitHubHandlers(output.text ?? "") : {}} />
+      {format.canEmbedDesign && (
+        <div className={styles["options"]}>
+          <EmbedSwitch />
+          {embedDesign && <p className={styles["included"]}>{describeEmbedding("The file")}</p>}
+        </div>
+      )}
+      <TextExport
+        {...output}
+        name={name}
+        extraHandlers={output.extension === "mmd" ? gitHubHandlers(output.text ?? "") : {}}
+      />
     </>
   );
 }
@@ -103,7 +119,7 @@ const builtInTabs: readonly ShareTab[] = [
   {
     id: "picture",
     title: "Image",
-    description: "A diagram that you can import again",
+    description: "A diagram for a chat or a slide",
     Icon: Image,
     Page: ImageTab,
   },

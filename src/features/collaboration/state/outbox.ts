@@ -36,7 +36,7 @@ export function createOutbox(currentWording: Session["currentWording"]): Outbox 
           wording = await currentWording(design).catch(() => ({}));
         }
         source = design.text;
-        tasks.shift()?.send(outgoingDesign(design, wording));
+        tasks.shift()?.send(outgoingDesign(design, { type: "file", wording }));
       }
     } finally {
       isRunning = false;

@@ -1,6 +1,7 @@
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { outgoingIds } from "../../outgoing/outgoing-ids.ts";
 import { buildSizedOutline, createUniqueNamer, type OutlineEdge, type OutlineNode } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
 import { imageOf } from "./image-of.ts";
@@ -17,6 +18,7 @@ const quote = (text: string): string => JSON.stringify(toSingleLine(text).replac
  */
 export function writeCompose(input: ExportInput): string {
   const { nodes, edges } = buildSizedOutline(input);
+  const outgoing = outgoingIds(input.design);
   const uniqueId = createUniqueNamer("-");
   const isRunnable = ({ form, node }: OutlineNode): boolean =>
     !["person", "external", "zone"].includes(form) && !nonContainerKinds.has(node.kind);
@@ -24,7 +26,7 @@ export function writeCompose(input: ExportInput): string {
   const ids = new Map(
     [...runnable, ...others].map(({ key, node }) => [
       key,
-      uniqueId(toIdSlug(node.id.replace(/[_.:]/g, " ")).replace(/-+$/, "")),
+      uniqueId(toIdSlug((outgoing.get(node.id) ?? node.id).replace(/[_.:]/g, " ")).replace(/-+$/, "")),
     ]),
   );
   const services = new Map(

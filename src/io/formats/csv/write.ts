@@ -8,6 +8,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { type SolverReport, withSolverFields } from "#src/core/results/solver-report.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
+import { outgoingCondition, outgoingIds, outgoingResultId } from "../../outgoing/outgoing-ids.ts";
 import type { ExportInput, TableName } from "../formats.ts";
 import { type Cell, formatCsv } from "./cells.ts";
 
@@ -131,6 +132,24 @@ function cellOf(value: unknown): Cell {
   return value == null ? null : JSON.stringify(value);
 }
 
+/** The columns that have IDs. */
+const translators = new Map<Cell, typeof outgoingResultId>([
+  ["id", outgoingResultId],
+  ["blockedBy", outgoingResultId],
+  ["condition", outgoingCondition],
+]);
+
+function withOutgoingIdCells([head = [], ...rows]: Rows, design: Design): Rows {
+  const ids = outgoingIds(design);
+  const translate = (cell: Cell, column: number): Cell => {
+    const translator = translators.get(head[column] ?? "");
+    return translator !== undefined && typeof cell === "string" ? translator(cell, ids) : cell;
+  };
+  return [head, ...rows.map((row) => row.map(translate))];
+}
+
 export function writeCsv({ design, report, table = "parts" }: ExportInput): string | null {
-  return report === null ? null : formatCsv(tables[table](design, withSolverFields(report)));
+  if (report === null) return null;
+  const rows = tables[table](design, withSolverFields(report));
+  return formatCsv(withOutgoingIdCells(rows, design));
 }

@@ -113,7 +113,8 @@ test("attaches a line that ends at a table's row to the table", () => {
 
 test("restores an export after draw.io compresses it and the user adds a page, an icon, and a loose arrow", () => {
   const design = manyScriptsDesign();
-  const exported = /<mxGraphModel.*<\/mxGraphModel>/s.exec(writeDrawio({ design, report: null }))?.[0] ?? "";
+  const exported =
+    /<mxGraphModel.*<\/mxGraphModel>/s.exec(writeDrawio({ design, report: null, embedDesign: true }))?.[0] ?? "";
   const added = [
     mxVertex("new", "", [5000, 0, 40, 40], "shape=mxgraph.aws4.queue"),
     mxVertex("caption", "Receipts", [4980, 45, 80, 20], "text;align=center"),

@@ -7,7 +7,6 @@ import { parseNote } from "#src/core/design/text/markdown.ts";
 import { linkedViewId, parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { allDiagrams } from "../../all-diagrams.ts";
-import { outgoingDesign } from "../../outgoing-design.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
 import { diagramName } from "../../svg/view-labels.ts";
 import { recordOf } from "../apply-style-edits.ts";
@@ -17,6 +16,7 @@ import { describeExportLosses, hasFormatting } from "../export-losses.ts";
 import { type ExportShape, fillOf, inkOf, splitText } from "../export-shapes.ts";
 import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
+import { withEmbeddedDesign } from "../with-embedded-design.ts";
 import { toNoteHtml, toRunsHtml } from "./note-html.ts";
 import { baseSpacing } from "./place-label.ts";
 import { toStrokeStyle } from "./read-stroke.ts";
@@ -70,8 +70,15 @@ const escapeAttribute = (text: string): string =>
   escapeXml(text).replace(/[\n\r\t]/g, (char) => `&#${char.charCodeAt(0)};`);
 
 /** Without a tooltip, draw.io shows the record's JSON on hover. It reads a tooltip as HTML, so that's escaped twice. */
-function object(id: string, label: string, tooltip: string, record: object, cell: string, link?: string): string {
-  const values = definedFields({ id, label, tooltip: escapeXml(tooltip), link, plimsoll: JSON.stringify(record) });
+function object(
+  id: string,
+  label: string,
+  tooltip: string,
+  data: string | undefined,
+  cell: string,
+  link?: string,
+): string {
+  const values = definedFields({ id, label, tooltip: escapeXml(tooltip), link, plimsoll: data });
   const attributes = Object.entries(values).map(([name, value]) => `${name}="${escapeAttribute(value)}"`);
   return `<object ${attributes.join(" ")}>${cell}</object>`;
 }
@@ -106,9 +113,19 @@ export function describeDrawioLosses({ design, diagrams = allDiagrams(design) }:
  * Writes an uncompressed draw.io file. Routes are explicit, because draw.io would otherwise route connections through
  * components.
  */
-export function writeDrawio({ design, report, isSketch, logos, diagrams = allDiagrams(design) }: ExportInput): string {
-  const pages = diagrams.map((page, index) => writePage({ design: page, report, isSketch, logos }, index, diagrams));
+export function writeDrawio(requested: ExportInput): string {
+  const input = withEmbeddedDesign(requested);
+  const diagrams = input.diagrams ?? allDiagrams(input.design);
+  const pages = diagrams.map((design, index) => writePage({ ...input, design }, index, diagrams));
   return `<mxfile host="Plimsoll">${pages.join("\n")}</mxfile>\n`;
+}
+
+interface Page {
+  readonly boxes: BoxesById;
+  /** The diagrams of all pages. */
+  readonly pages: readonly Design[];
+  /** Returns an element's record as JSON, unless the file doesn't embed the design. */
+  readonly dataOf: (record: object) => string | undefined;
 }
 
 /** The first page's root has the data to import. A view's shapes are only a part of the design, so it has all of it. */
@@ -116,13 +133,14 @@ function writePage(input: ExportInput, index: number, pages: readonly Design[]):
   const { shown, views, name } = input.design;
   const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
   const title = views.size > 0 ? diagramName(input.design) : name;
-  const source = shown ? { design: designToValue(outgoingDesign(shown.main)) } : rest;
+  const page: Page = { boxes, pages, dataOf: (record) => (input.embedDesign ? JSON.stringify(record) : undefined) };
+  const rootData = index === 0 ? page.dataOf(shown ? { design: designToValue(shown.main) } : rest) : undefined;
   return [
     `<diagram id="${pageId(index)}" name="${escapeAttribute(title)}"><mxGraphModel page="0"><root>`,
-    index === 0 ? object("0", "", "", source, "<mxCell/>") : '<mxCell id="0"/>',
+    rootData === undefined ? '<mxCell id="0"/>' : object("0", "", "", rootData, "<mxCell/>"),
     '<mxCell id="1" parent="0"/>',
-    ...shapes.flatMap((shape) => [writeShape(shape, boxes, pages), ...writeBadge(shape)]),
-    ...arrows.map((arrow) => writeArrow(arrow, boxes)),
+    ...shapes.flatMap((shape) => [writeShape(shape, page), ...writeBadge(shape, page)]),
+    ...arrows.map((arrow) => writeArrow(arrow, page)),
     "</root></mxGraphModel></diagram>",
   ].join("\n");
 }
@@ -135,13 +153,13 @@ function writeVertex(style: string, parent: string, { x, y, width, height }: Box
 /** A semicolon would end the value in a style. */
 const toImageValue = (url: string): string => url.replace(";base64", "");
 
-function writeBadge({ key, badge, box }: ExportShape): string[] {
+function writeBadge({ key, badge, box }: ExportShape, { dataOf }: Page): string[] {
   if (badge === undefined) return [];
   const style = `${styles.image}connectable=0;movable=0;resizable=0;image=${toImageValue(badge.url)};`;
-  return [object(`${key}-icon`, "", "Icon", pieceRecord, writeVertex(style, key, badge.box, box))];
+  return [object(`${key}-icon`, "", "Icon", dataOf(pieceRecord), writeVertex(style, key, badge.box, box))];
 }
 
-function writeShape(shape: ExportShape, boxes: BoxesById, pages: readonly Design[]): string {
+function writeShape(shape: ExportShape, { boxes, pages, dataOf }: Page): string {
   const { key, description, form, parent = "1" } = shape;
   // draw.io doesn't draw a shape without an area, such as a level stroke.
   const box = { ...shape.box, width: shape.box.width || 1, height: shape.box.height || 1 };
@@ -162,7 +180,8 @@ function writeShape(shape: ExportShape, boxes: BoxesById, pages: readonly Design
     });
   const read = { ...readStyle(parseStyle(style)), ...definedFields({ link: parseWebLink(link) }) };
   const cell = writeVertex(style, parent, box, boxes.get(parent) ?? zeroPoint);
-  return object(key, html ?? shape.label, description, recordOf(shape, box, read), cell, toPageLink(link, pages));
+  const data = dataOf(recordOf(shape, box, read));
+  return object(key, html ?? shape.label, description, data, cell, toPageLink(link, pages));
 }
 
 const roundedBy = (radius: number): object => ({ rounded: 1, absoluteArcSize: 1, arcSize: 2 * radius });
@@ -202,7 +221,7 @@ function artworkOf({ url, points, box, style: { color } }: ExportShape): object 
   return { ...(swatch && { imageBorder: swatch.ink, labelBackgroundColor: swatch.fill }), image: toImageValue(url) };
 }
 
-function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
+function writeArrow(arrow: ExportArrow, { boxes, dataOf }: Page): string {
   const { key, label, record, source, target, strokeStyle, points } = arrow;
   const [first, last] = [points[0], points.at(-1)];
   const anchors = anchorStyle("exit", first, boxes.get(source)) + anchorStyle("entry", last, boxes.get(target));
@@ -221,10 +240,10 @@ function writeArrow(arrow: ExportArrow, boxes: BoxesById): string {
     key,
     label,
     strokeStyle === undefined ? "Arrow" : lineDescriptions[strokeStyle],
-    {
+    dataOf({
       ...record,
       exportedStyle: { ...readStyle(parseStyle(style), true), ...sidesOf(arrow, boxes), labelAt: (labelX + 1) / 2 },
-    },
+    }),
     `<mxCell style="${style}" edge="1" parent="1"${source && ` source="${source}"`}${target && ` target="${target}"`}>${geometry}</mxCell>`,
   );
 }

@@ -117,7 +117,7 @@ test("follows arrows between lifelines to the shapes above them", () => {
 
 test("restores an export to which the user added a shape with unbound text", () => {
   const design = manyScriptsDesign();
-  const { elements } = JSON.parse(writeExcalidraw({ design, report: null }));
+  const { elements } = JSON.parse(writeExcalidraw({ design, report: null, embedDesign: true }));
   const added = [
     element("new", "rectangle", [5000, 0]),
     text("Kafka", 5020, 20),

@@ -4,7 +4,7 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { outlinePolygons } from "#src/core/design/geometry/shape-outline.ts";
 import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, filterKeys } from "#src/core/util/collections.ts";
 import type { JsonRecord } from "../../import/json-source.ts";
 import { recordOf } from "../apply-style-edits.ts";
 import { toNative } from "../drawing/drawn-style.ts";
@@ -12,6 +12,7 @@ import { anchorOf, buildExportCanvas, type ExportArrow, sidesOf } from "../expor
 import { type ExportShape, fillOf } from "../export-shapes.ts";
 import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
+import { withEmbeddedDesign } from "../with-embedded-design.ts";
 import { buildExactTexts, buildTexts, element, toPaint } from "./build-texts.ts";
 import { toStrokeFields } from "./read-line-stroke.ts";
 import { readStyle, styleTable } from "./style-table.ts";
@@ -20,7 +21,8 @@ import { readStyle, styleTable } from "./style-table.ts";
  * Writes an Excalidraw scene. Labels and connections are bound to their shapes or grouped with them, so they follow
  * when a shape moves. Frames can't be nested or styled, so only plain outermost zones become frames.
  */
-export function writeExcalidraw(input: ExportInput): string {
+export function writeExcalidraw(requested: ExportInput): string {
+  const input = withEmbeddedDesign(requested);
   const { shapes, boxes, arrows, rest } = buildExportCanvas(input);
   const bound = new Map(shapes.map(({ key }): [string, object[]] => [key, []]));
   for (const { key, source, target } of arrows)
@@ -44,7 +46,7 @@ export function writeExcalidraw(input: ExportInput): string {
     const bounds = boundingBoxOf(arrow.points.map(pointBox));
     add(buildArrowElements(arrow, bounds, boxes), bounds);
   }
-  const elements = [
+  const drawn = [
     // Excalidraw expects a frame right after its elements.
     ...[...frames].flatMap(([frame, members]) => [
       ...members,
@@ -57,10 +59,15 @@ export function writeExcalidraw(input: ExportInput): string {
     ]),
     ...unframed,
   ];
+  const elements = input.embedDesign ? drawn : drawn.map(withoutCustomData);
   const urls = shapes.flatMap(({ url, badge }) => url ?? badge?.url ?? []);
   const files = Object.fromEntries(urls.map(toFile).map((file) => [file.id, file]));
   const appState = { viewBackgroundColor: "#ffffff" };
   return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState, files }, null, 2)}\n`;
+}
+
+function withoutCustomData(drawn: object): object {
+  return filterKeys({ ...drawn }, (key) => key !== "customData");
 }
 
 const isFrame = ({ form, parent, style, badge }: ExportShape): boolean =>

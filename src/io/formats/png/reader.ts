@@ -1,6 +1,7 @@
 import { Inflate } from "fflate";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { editableFiles } from "../../embedded-design.ts";
 import { decompress, isPng, readChunks, readFromPng } from "../../png-design.ts";
 import { decodeScene } from "../excalidraw/decode-scene.ts";
 import type { FormatReader } from "../format-reader.ts";
@@ -12,11 +13,7 @@ export const reader: FormatReader = {
     if (!isPng(bytes)) return null;
     const designFile = readFromPng(bytes);
     return designFile === null
-      ? reject(
-          "syntax",
-          `The image "${fileName}" doesn't contain a design.`,
-          "a PNG from Plimsoll, draw.io, or Excalidraw that embeds its diagram",
-        )
+      ? reject("syntax", `The image "${fileName}" doesn't contain a design.`, editableFiles)
       : readDesignFile(designFile, kinds);
   },
 };

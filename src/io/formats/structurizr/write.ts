@@ -7,6 +7,7 @@ import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
+import { outgoingIds } from "../../outgoing/outgoing-ids.ts";
 import { joinDetails } from "../export-labeler.ts";
 import { buildSizedOutline, createUniqueNamer, type OutlineEdge, type OutlineNode } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
@@ -108,10 +109,12 @@ export function writeStructurizr(input: ExportInput): string {
       ),
     ),
   ];
+  const ids = outgoingIds(input.design);
   const viewLines = (view: View): readonly string[] => {
     const shown = shownNodeIds(input.design, view);
     // A key allows only these characters. Lowercase keeps it apart from the keys of the two standard views.
-    const viewKey = uniqueName(view.id.toLowerCase().replace(/[^\w-]/g, "-"), "views").replace(" ", "--");
+    const id = ids.get(view.id) ?? view.id;
+    const viewKey = uniqueName(id.toLowerCase().replace(/[^\w-]/g, "-"), "views").replace(" ", "--");
     return block(`container system "${viewKey}"`, [
       `title "${sanitize(recordName(view))}"`,
       ...nodes.flatMap(({ key, node, form }) => (shown.has(node.id) && form !== "zone" ? `include ${key}` : [])),

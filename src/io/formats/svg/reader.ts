@@ -1,5 +1,5 @@
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { readFromSvg } from "../../embedded-design.ts";
+import { editableFiles, readFromSvg } from "../../embedded-design.ts";
 import type { FormatReader } from "../format-reader.ts";
 import { reject } from "../format-reader.ts";
 
@@ -9,11 +9,7 @@ export const reader: FormatReader = {
     if (!/^\s*</.test(text)) return null;
     const designFile = readFromSvg(text);
     return designFile === null
-      ? reject(
-          "syntax",
-          `The file "${fileName}" doesn't contain a design.`,
-          "an SVG from Plimsoll, draw.io, or Excalidraw that embeds its diagram",
-        )
+      ? reject("syntax", `The file "${fileName}" doesn't contain a design.`, editableFiles)
       : readDesignFile(designFile, kinds);
   },
 };

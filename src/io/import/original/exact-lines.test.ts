@@ -20,8 +20,7 @@ const ends = [mxVertex("api", "API", [0, 0, 100, 60], font), mxVertex("db", "Pos
 
 const designOf = (...cells: string[]): Design => importText("shop.drawio", mxModel([...ends, ...cells])).design;
 const edgeOf = ({ edges }: Design): DesignEdge => required([...edges.values()][0], "a connection");
-const svgOf = (design: Design): string =>
-  renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch: true });
+const svgOf = (design: Design): string => renderSvg(design, catalog, null, { theme: "light", isSketch: true });
 
 describe("strokes", () => {
   const classic = { shape: "notched", length: 7, width: 7 };

@@ -10,6 +10,7 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { required } from "#src/core/util/required.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { importText } from "#tests/support/io/import-text.ts";
 import { writeDrawio } from "../../formats/drawio/write.ts";
@@ -61,8 +62,8 @@ test.each([
   ["shop.drawio", writeDrawio],
   ["shop.excalidraw", writeExcalidraw],
 ])("exports one arrow to %s, and imports its connections again", (path, write) => {
-  const input = { design, report: null };
+  const input = { design, report: null, embedDesign: true };
   expect(buildExportCanvas(input).arrows).toHaveLength(1);
   const opened = openFiles([{ path, bytes: new TextEncoder().encode(write(input)) }], { kinds: kindDirectory });
-  expect(opened).toMatchObject({ value: { design: { edges: design.edges } } });
+  expect(opened).toMatchObject({ value: { design: { edges: outgoingDesign(design, { type: "embedded" }).edges } } });
 });

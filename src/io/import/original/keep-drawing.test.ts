@@ -14,7 +14,7 @@ import { renderSvg } from "../../svg/render-svg.ts";
 type Written = readonly [text: string, size: number, x: number, y: number];
 
 function writtenIn(design: Design): Written[] {
-  const svg = renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch: true });
+  const svg = renderSvg(design, catalog, null, { theme: "light", isSketch: true });
   return [...svg.matchAll(/<text([^>]*)>([^<]+)/g)].map(([, attributes = "", text = ""]) => {
     const read = (name: string): number => Number(new RegExp(` ${name}="([^"]+)"`).exec(attributes)?.[1]);
     const size = read("font-size");
@@ -222,5 +222,5 @@ test("shows an Excalidraw image in front of the filled box that it's grouped wit
   ];
   const files = { logo: { dataURL: `data:image/png;base64,${pixel}` } };
   const { design } = importText("a.excalidraw", JSON.stringify({ type: "excalidraw", elements, files }));
-  expect(renderSvg(design, catalog, null, { theme: "light", withSource: false })).toMatch(/#ffc9c9.*<image/s);
+  expect(renderSvg(design, catalog, null, { theme: "light" })).toMatch(/#ffc9c9.*<image/s);
 });

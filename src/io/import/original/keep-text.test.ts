@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
+import { printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import { mxEdge, mxModel, mxVertex } from "#tests/support/io/drawing-fixtures.ts";
 import { importText } from "#tests/support/io/import-text.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
@@ -21,8 +22,7 @@ function importLabel(label: string, style = "", width = 200): Design {
   return importText("a.drawio", mxModel(cells)).design;
 }
 
-const svgOf = (design: Design): string =>
-  renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch: true });
+const svgOf = (design: Design): string => renderSvg(design, catalog, null, { theme: "light", isSketch: true });
 
 function runsOf(design: Design) {
   const runs = [...svgOf(design).matchAll(/<text([^>]*)>([^<]+)/g)].map(([, attributes = "", text = ""]) => {
@@ -119,10 +119,10 @@ describe("draw.io", () => {
     [writeExcalidraw, /"angle": 4\.71/],
   ])("exports rotated and formatted text, and imports it again", (write, pattern) => {
     const design = importLabel("Public <i>zone</i><br><b>A</b>", "horizontal=0");
-    const written = write({ design, report: null, logos: allLogos });
+    const written = write({ design, report: null, logos: allLogos, embedDesign: true });
     expect(written).toMatch(pattern);
     const read = openFile("a", new TextEncoder().encode(written), kindDirectory);
-    expect(read.ok && printDesignFile(read.value)).toBe(printDesignFile(design));
+    expect(read.ok && printDesignFile(read.value)).toBe(printEmbeddedDesign(design));
   });
 });
 

@@ -52,7 +52,7 @@ test("shows the icon of a stencil that the model doesn't use", () => {
 });
 
 test("shows every word of a drawing", () => {
-  const svg = renderSvg(design, catalog, null, { theme: "light", withSource: false, isSketch: true });
+  const svg = renderSvg(design, catalog, null, { theme: "light", isSketch: true });
   const shown = [...svg.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text).join(" ");
   for (const word of "Checkout path validates cart reserves stock? Public subnet 7".split(" "))
     expect(shown).toContain(word);
@@ -68,7 +68,7 @@ test("imports an unconnected shape as an annotation", () => {
   const shapes = [...design.annotations.values()].filter(isShapeAnnotation);
   expect(shapes).toContainEqual(expect.objectContaining({ text: "7", shape: "ellipse", colour: "orange" }));
   expect([...design.nodes.values()].filter(({ shape }) => shape)).toMatchObject([{ id: "in-stock" }]);
-  expect(renderSvg(design, catalog, null, { theme: "light", withSource: false })).toContain("<ellipse");
+  expect(renderSvg(design, catalog, null, { theme: "light" })).toContain("<ellipse");
 });
 
 test("changes nothing if the same drawing is imported again", () => {

@@ -11,7 +11,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { formatBytes, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import { type Blocks, heading, list, strong, table, text, titledList } from "../document.ts";
+import { type Blocks, heading, list, slugify, strong, table, text, titledList } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
 import { latencyTable } from "../tables/latency-tables.ts";
@@ -110,7 +110,7 @@ export function componentAppendix({ design, report }: ReportContext): Blocks {
 
 export function latencyAppendix({ design, report }: ReportContext): Blocks {
   return report.journeys.flatMap((journey) => [
-    heading(3, journeyLabel(design, journey.id), `time-of-${journey.id}`),
+    heading(3, journeyLabel(design, journey.id), slugify(`time of ${journeyLabel(design, journey.id)}`)),
     ...latencyTable(design, journey),
   ]);
 }

@@ -13,6 +13,7 @@ import {
   list,
   type ReportDiagram,
   type ReportDocument,
+  slugify,
   strong,
   text,
 } from "../document.ts";
@@ -89,7 +90,7 @@ function comparedBlocks(context: ProposalContext, { level, drawnId, notes = [] }
 }
 
 function proposalBlocks(option: ComparedOption, diagram: ReportDiagram | null, level: Layout["level"]): Blocks {
-  const title = heading(level, option.name, `proposal-${option.id}`);
+  const title = heading(level, option.name, slugify(`proposal ${option.name}`));
   const verdict = optionVerdict(option);
   const details = optionDetails(option);
   if (diagram === null) return [title, ...verdict, ...details];

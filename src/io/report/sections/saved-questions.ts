@@ -47,8 +47,8 @@ export function savedQuestionSection(context: ReportContext, limit: RowLimit, ta
   return [
     heading(2, "What-if scenarios"),
     ...text(isRelieved ? asIfFixedNote(design, overloadedNowIds(context.report.nodes), "Answers about outages") : ""),
-    ...detailed.flatMap(({ id, name, note, answer }) => [
-      heading(3, name, `question-${id}`),
+    ...detailed.flatMap(({ name, note, answer }) => [
+      heading(3, name),
       ...caption(note),
       ...(isFull ? answerBlocks(answer, "") : briefAnswer(answer, limit)),
     ]),

@@ -5,7 +5,7 @@ import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { lastInteger } from "#src/core/util/numbers.ts";
 import { writeMermaidSequence } from "../../formats/mermaid/write-mermaid-sequence.ts";
 import { renderSequenceSvg } from "../../svg/sequence/render-sequence-svg.ts";
-import { type Block, type Blocks, heading } from "../document.ts";
+import { type Block, type Blocks, heading, slugify } from "../document.ts";
 import { textArea } from "../page-layout.ts";
 import type { ReportContext } from "../report-context.ts";
 
@@ -41,14 +41,13 @@ export function sequenceBlocks(
       logos,
       name: alt,
       margin: 1,
-      withSource: false,
     });
     const image = { svg, alt, width: textArea.width, height: printedHeight(layout) };
     return index > 0
       ? { type: "chart", image, data: [] }
       : { type: "chart", image, data, mermaid: writeMermaidSequence(design, sequence, name) };
   });
-  return [heading(3, name, `sequence-of-${sequence.journey}`), ...charts];
+  return [heading(3, name, slugify(`sequence of ${name}`)), ...charts];
 }
 
 /** Omits async work first, then the deepest calls, and then the last or first rows, but never the slowest step. */

@@ -34,7 +34,7 @@ export function comparisonBlocks(comparison: OptionComparison, { level = 3, opti
     ...comparisonTable(comparison),
     ...caption(...comparison.notes, describeOmittedRows(comparison)),
     ...options.flatMap((option) => [
-      heading(level, option.name, slugify(`option ${option.id}`)),
+      heading(level, option.name, slugify(`option ${option.name}`)),
       ...optionVerdict(option),
       ...optionDetails(option),
     ]),

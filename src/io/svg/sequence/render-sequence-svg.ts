@@ -7,16 +7,13 @@ import { expandBox } from "#src/core/design/geometry/box.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
-import { embedInSvg } from "../../embedded-design.ts";
-import { printOutgoingDesign } from "../../outgoing-design.ts";
 import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
 import type { RenderOptions } from "../render-svg.ts";
 import { backdropOf, svgRoot } from "../svg-root.ts";
 import { escapeXml, svgRect } from "../svg-text.ts";
 import { drawSequence } from "./draw-sequence.ts";
 
-interface SequenceImageOptions
-  extends Pick<RenderOptions, "theme" | "background" | "title" | "logos" | "withSource" | "source"> {
+interface SequenceImageOptions extends Pick<RenderOptions, "theme" | "background" | "title" | "logos"> {
   /** The image's accessible name. */
   readonly name: string;
   readonly margin?: number;
@@ -64,5 +61,5 @@ export function renderSequenceSvg(design: Design, layout: SequenceLayout, option
     svgRect(panel, 6, `fill="none" stroke="${palette.containerLine}"`),
     "</svg>",
   ].join("\n");
-  return `${options.withSource ? embedInSvg(svg, printOutgoingDesign(options.source ?? design)) : svg}\n`;
+  return `${svg}\n`;
 }

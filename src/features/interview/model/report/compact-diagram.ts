@@ -34,7 +34,7 @@ const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer ==
 export function renderCompactDiagram({ design, theme, logos }: DiagramRequest): CompactDiagram {
   const fitted = fitDesign(withAllExpanded(design, isContainer));
   const options = { theme, logos, background: "transparent", isSketch: true, isOverview: true } as const;
-  const svg = renderSvg(fitted, catalog, null, { ...options, zoom: legibleZoom, withSource: false });
+  const svg = renderSvg(fitted, catalog, null, { ...options, zoom: legibleZoom });
   const [x = 0, y = 0, width = 1, height = 1] = (/viewBox="([^"]+)"/.exec(svg)?.[1] ?? "").split(" ").map(Number);
   return {
     svg,

@@ -8,7 +8,7 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { embedInSvg } from "#src/io/embedded-design.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
-import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
+import { printEmbeddedDesign } from "#src/io/outgoing-design.ts";
 import {
   type Blocks,
   heading,
@@ -96,7 +96,7 @@ export function buildInterviewReport({
   };
   const final = analyze(endMs);
   const finalImage = render(endMs, "Final design");
-  const finalSvg = embedDesign ? embedInSvg(finalImage.svg, printOutgoingDesign(designAt(endMs))) : finalImage.svg;
+  const finalSvg = embedDesign ? embedInSvg(finalImage.svg, printEmbeddedDesign(designAt(endMs))) : finalImage.svg;
   return {
     title,
     writtenOn,
@@ -141,7 +141,7 @@ function describeAssumptions({ design, sketch }: AnalyzedDesign): string {
     .join(" ");
 }
 
-const svgOptions = { theme: "page", withSource: false, isExpanded: true } as const;
+const svgOptions = { theme: "page", isExpanded: true } as const;
 
 function referenceBlocks(comparison: ReferenceComparison, logos: Logos | undefined): Blocks {
   const design = { ...comparison.reference, annotations: new Map() };
