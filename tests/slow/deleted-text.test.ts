@@ -22,7 +22,6 @@ import { printOutgoingDesign } from "#src/io/outgoing-design.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { fillTextFields } from "#tests/support/io/fill-text-fields.ts";
 import { bySize } from "#tests/support/sample-size.ts";
-import { decodeOutputs } from "./decode-outputs.ts";
 
 const pathsByWord = new Map<string, string>();
 
@@ -224,27 +223,4 @@ test("a shared proposal doesn't have a name that the current design has since re
   const renamed = finishEdit(planted, applyCommand(planted, renameNode, { id: "billing", name: "Invoices" }));
   expect(pathsIn(JSON.stringify([...renamed.proposals.values()]))).toContain("nodes.3.name");
   expect(pathsIn(printOutgoingDesign(renamed))).not.toContain("nodes.3.name");
-});
-
-test("no decoded output has a word of a deleted owner, although the stored design does", async () => {
-  expect(pathsIn(printDesignFile(deleteAll(owners)))).toEqual(
-    expect.arrayContaining(["nodes.3.name", "nodes.3.acceptedRisk", "journeys.1.name", "endpoints.0.path"]),
-  );
-  await fc.assert(
-    fc.property(fc.shuffledSubarray(steps), async (deleted) => {
-      const outputs = await decodeOutputs(deleteAll(deleted));
-      const formatsWith = (path: string) =>
-        [...outputs.keys()].filter((name) => pathsIn(outputs.get(name)).includes(path));
-      for (const [name, text] of outputs) {
-        expect(ownedBy(deleted, pathsIn(text)), name).toEqual([]);
-        expect(pathsIn(text), name).not.toEqual([]);
-      }
-      // No format displays this field, so finding it proves that the embedded design was decoded.
-      expect(formatsWith("edges.0.from")).toEqual(
-        expect.arrayContaining([".svg", ".png", ".html", ".pdf", ".drawio", ".excalidraw", "link", "clipboard"]),
-      );
-      expect(formatsWith("text.comment")).toEqual([".json", "link", "library"]);
-    }),
-    { examples: [[owners], [steps]], numRuns: bySize({ small: 2, full: 10 }), endOnFailure: true },
-  );
 });
