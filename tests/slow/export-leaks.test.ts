@@ -63,7 +63,7 @@ const mcpExports: readonly Export[] = [
   ...exportsOf("render", ["png"], ["focus"]),
   ...exportsOf("report", bySize({ small: ["html"], full: reportFormats }), ["proposal"]),
   ...exportsOf("convert", toolFormats, bySize({ small: ["design"], full: ["design", "proposal"] })),
-  ...exportsOf("convert", ["drawio", "mmd"], ["view"]),
+  ...exportsOf("convert", ["drawio"], ["view"]),
 ];
 
 const isReport = ({ command, format }: Export): boolean => command !== "render" && reportFormats.includes(format);
@@ -205,6 +205,10 @@ describe.each([editedDesign, ...randomDesigns])("after $title", (edited) => {
       const preview = draw(JSON.parse(stored), optionsOf(subject));
       await expectNoLeaks(`link ${subject}`, findLinkLeaks(edited, subject, link, preview));
     }
+  });
+
+  test("MCP refuses a view for a format that would have the whole design", async () => {
+    await expect(callExportTool({ format: "mmd", ...optionsOf("view") })).rejects.toThrow("doesn't apply to .mmd");
   });
 
   test("a design file keeps its IDs, and has no other erased word", async () => {

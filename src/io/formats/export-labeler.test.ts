@@ -54,7 +54,7 @@ const design = open(
    kafka -> worker x3 -> mysql -> read replica`,
 ).value;
 const report = reportOf(design);
-const input = { design, report };
+const input = { design, report, embedDesign: true };
 
 describe.each([
   ["Mermaid", writeMermaid(design, catalog, report) ?? "", /-\.->/g],
@@ -118,7 +118,7 @@ test.each([
   ["extended after its details", "API&#10;[4 instances] v2", "API v2", false],
   ["given another count", "API&#10;[9 instances]", "API", true],
 ])("imports a shape that was %s", (_, label, name, hasWarning) => {
-  const read = open("a.drawio", writeDrawio({ ...input, embedDesign: true }).replace("API&#10;[4 instances]", label));
+  const read = open("a.drawio", writeDrawio(input).replace("API&#10;[4 instances]", label));
   expect(read.value.nodes.get("api")).toMatchObject({ name, settings: { instances: 4 } });
   expect(JSON.stringify(read.notes ?? []).includes("text in brackets")).toBe(hasWarning);
   expect(printDesignFile(read.value)).not.toContain("exportedDetails");

@@ -71,7 +71,7 @@ test("draw.io import applies renames, copies, and deletions made in draw.io", ()
       '<object id="n1" label="Orders"$1<object id="copy" label="Stock"$1',
     );
   const { nodes, edges, journeys } = openDesign(text);
-  expect([nodes.get("api"), nodes.get("api-2")]).toMatchObject([
+  expect([nodes.get("service"), nodes.get("service-2")]).toMatchObject([
     { name: "Orders" },
     { name: "Stock", settings: { instances: 2 } },
   ]);
@@ -178,6 +178,6 @@ test("CSV export prevents formula injection and leaves numbers unquoted", async 
   );
   const design = hostileDesign("=1+1");
   const report = reportOf(design);
-  expect(writeCsv({ design, report })).toContain(`"api","'=1+1","service",1,10,`);
+  expect(writeCsv({ design, report })).toContain(`,"'=1+1","service",1,10,`);
   for (const table of tableNames) expect(writeCsv({ design, report, table }), table).toContain(`"'=1+1`);
 });

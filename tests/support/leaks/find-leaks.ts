@@ -39,6 +39,7 @@ const ownersOutsideView = new Set([
 const linkedFields = new Set([
   ...["name", "proposals.name", "views.name", "scenarios.name", "scenarios.question.to"],
   ...["nodes.name", "nodes.product", "nodes.icon", "nodes.link", "nodes.unreadSources"],
+  ...["nodes.drawnName.text", "edges.drawnName.text"],
   ...["edges.name", "edges.settings.targetGroup", "endpoints.path"],
   ...["annotations.icon", "annotations.link", "views.annotations.icon"],
   ...["journeys.name", "journeys.keywords", "journeys.uses.by", "journeys.route.calls.label"],
@@ -146,9 +147,10 @@ export async function findDesignFileLeaks(edited: EditedDesign, { bytes, fileNam
   );
   const tables = [nodes, edges, journeys, entities, scenarios, decisions, views, proposals];
   const ids = new Set([...tables.flatMap((table) => [...table.keys()]), ...proposedIds]);
+  const removeId = (token: string): string => (ids.has(token) ? "" : token);
   // An imported item's key in its source is an ID too, because a later import finds the item by it.
-  const idPattern = /(?<=["@]|id: |#services\.)[\w-]+/g;
-  const withoutIds = bytes.toString().replace(idPattern, (token) => (ids.has(token) ? "" : token));
+  const withoutKeys = bytes.toString().replace(/(?<=compose\.yaml#)[^"]+/g, (key) => key.replace(/\w+/g, removeId));
+  const withoutIds = withoutKeys.replace(/(?<=["@]|id: )[\w-]+/g, removeId);
   const decoded = await decodeBytes(Buffer.from(withoutIds));
   if (markersIn(decoded).size === 0) throw new Error("The design file has no word");
   return [...check(decoded, [erased(edited)]), ...checkFileName(edited, "design", fileName)];

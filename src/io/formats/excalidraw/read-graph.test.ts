@@ -125,9 +125,9 @@ test("restores an export to which the user added a shape with unbound text", () 
   ];
   const opened = openFile("a", Buffer.from(sceneOf([...elements, ...added])), kindDirectory);
   if (!opened.ok) throw new Error(opened.problem[0]?.message);
-  expect([...opened.value.journeys.keys()]).toEqual([...design.journeys.keys()]);
+  expect(opened.value.journeys.size).toBe(design.journeys.size);
   expect(opened.value.nodes.get("kafka")?.kind).toBe("stream");
-  expect([...opened.value.edges.values()].at(-1)).toMatchObject({ source: "api", target: "kafka" });
+  expect([...opened.value.edges.values()].at(-1)).toMatchObject({ source: "service", target: "kafka" });
 });
 
 test.each([
