@@ -1,13 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectNoViolations } from "./support/accessibility.ts";
-import {
-  componentNode,
-  designName,
-  openTemplate,
-  renameDesign,
-  storedDesign,
-  storedDesigns,
-} from "./support/editor.ts";
+import { componentNode, designName, openTemplate, renameDesign, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const restoreButton = (page: Page): Locator => page.getByRole("button", { name: "Restore", exact: true });
@@ -71,6 +64,6 @@ test("a trashed design opens with Restore, and can't be edited until then", asyn
     await restoreButton(page).press("Enter");
     await expect(restoreButton(page)).toHaveCount(0);
     await renameDesign(page, "Restored");
-    expect((await storedDesign(page, "Restored")).trashedAtMs).toBeNull();
+    await expect.poll(() => storedDesigns(page)).toMatchObject([{ name: "Restored", trashedAtMs: null }]);
   });
 });
