@@ -1,5 +1,7 @@
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
-import type { BackupImport, DesignSummary } from "#src/editor/session/ports.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
+import { addMergeCounts, noMergeCounts } from "#src/editor/session/merge-counts.ts";
+import type { BackupImport, DesignSummary, StorageError } from "#src/editor/session/ports.ts";
 import { describeRestore, type RestoreSummary } from "#src/editor/shared/backup-text.ts";
 import { readBackup } from "#src/features/backup/storage/backup-jobs.ts";
 import type { BackupItem } from "#src/features/backup/storage/backup-messages.ts";
@@ -28,14 +30,16 @@ type Item<Type> = Extract<BackupItem<Recording>, { readonly type: Type }>;
 
 /**
  * Adds everything in a backup that this browser doesn't have, and overwrites nothing. Rejects at the first storage
- * error, and doesn't roll back earlier items.
+ * error, with a message that lists the items added until then.
  */
 export async function restoreBackup(
   file: Blob,
   onProgress: (done: number, total: number) => void,
   signal: AbortSignal,
 ): Promise<RestoreOutcome> {
-  const counts = { added: 0, trashed: 0, existing: 0, existingInTrash: 0, interviews: 0, goals: 0 };
+  const counts = { added: 0, trashed: 0, existing: 0, existingInTrash: 0, interviews: 0, goals: 0, rejectedGoals: 0 };
+  let merged = noMergeCounts;
+  const mergedInTrash: string[] = [];
   const rescued: RestoreSummary["rescued"][number][] = [];
   const unreadable: RestoreSummary["unreadable"][number][] = [];
   const unresumable: string[] = [];
@@ -45,22 +49,30 @@ export async function restoreBackup(
 
   async function importDesign({ design, goalsJson }: Item<"design">, addsCopy: boolean): Promise<BackupImport> {
     const imported = await storage.importFromBackup(design, addsCopy);
-    if (!imported.ok) throw new Error(imported.problem.message);
+    if (!imported.ok) throw new Error(describeStorageError(imported.problem));
     const { stored, isAdded } = imported.value;
-    if (stored === null) return imported.value;
-    storedIds.set(design.id, stored.id);
-    counts.goals += addMissingGoals(stored.id, goalsJson);
+    if (stored !== null) storedIds.set(design.id, stored.id);
     if (isAdded) counts.added += 1;
+    merged = addMergeCounts(merged, imported.value.merged);
+    const goals = addMissingGoals(stored?.id ?? design.id, goalsJson);
+    counts.goals += goals.added;
+    counts.rejectedGoals += goals.rejected;
     return imported.value;
   }
 
+  const countMergedItems = (): number => merged.versions + merged.names + merged.images + counts.goals;
+
   async function restoreDesign(item: Item<"design">): Promise<void> {
     const { id, name, savedAtMs, nodeCount, edgeCount, isRecovered, mayBeNewer = false, trashedAtMs } = item.design;
+    const mergedBefore = countMergedItems();
     const { stored, isAdded, changed: current } = await importDesign(item, false);
+    const hasGained = countMergedItems() > mergedBefore;
     const isInTrash = stored !== null && stored.trashedAtMs !== null;
     if (isAdded && isInTrash) counts.trashed += 1;
     if (isAdded && isRecovered) rescued.push({ name, savedAtMs, mayBeNewer });
-    if (!isAdded && current === null) {
+    const existing = current ?? stored;
+    if (!isAdded && hasGained && existing !== null && existing.trashedAtMs !== null) mergedInTrash.push(existing.name);
+    if (!isAdded && !hasGained && current === null) {
       counts.existing += 1;
       if (isInTrash && trashedAtMs === null) counts.existingInTrash += 1;
     }
@@ -96,28 +108,36 @@ export async function restoreBackup(
     if (isNew && running !== undefined && !canResume) unresumable.push(recording.question.title);
   }
 
-  await flushOpenDesign();
-  const read = await readBackup<Recording>(
-    readerUrl,
-    file,
-    async (item) => {
+  const describe = (): string =>
+    describeRestore({ ...counts, merged, mergedInTrash, rescued, unreadable, unresumable });
+
+  async function restoreItem(item: BackupItem<Recording>): Promise<void> {
+    try {
       if (item.type === "design") await restoreDesign(item);
       else if (item.type === "interview") await restoreInterview(item);
       else unreadable.push(item);
-    },
-    onProgress,
-    signal,
-  );
+    } catch (cause) {
+      throw new Error(`${errorMessageOf(cause)} ${describe()}`, { cause });
+    }
+  }
+
+  await flushOpenDesign();
+  const read = await readBackup<Recording>(readerUrl, file, restoreItem, onProgress, signal);
   if (!read.ok) throw new Error(read.problem);
-  return { message: describeRestore({ ...counts, rescued, unreadable, unresumable }), changed: [...changed.values()] };
+  return { message: describe(), changed: [...changed.values()] };
 }
 
-/** Returns the number of goals that were added. If both sides have the same goal, the stored amount stays. */
-function addMissingGoals(designId: string, goalsJson: string): number {
+function describeStorageError({ code, message }: StorageError): string {
+  return code === "quota" ? "Browser storage is full. Free up space, and import the backup again." : message;
+}
+
+/** If both sides have the same goal, the stored amount stays. */
+function addMissingGoals(designId: string, goalsJson: string): { readonly added: number; readonly rejected: number } {
   const stored = readGoals(loadGoalsJson(designId) ?? "");
   const storedIds = new Set(stored.map(goalId));
-  const goals = [...stored, ...readGoals(goalsJson).filter((goal) => !storedIds.has(goalId(goal)))].slice(0, maxGoals);
-  if (goals.length > stored.length && !persistImportedGoals(designId, goals))
+  const missing = readGoals(goalsJson).filter((goal) => !storedIds.has(goalId(goal)));
+  const added = missing.slice(0, maxGoals - stored.length);
+  if (added.length > 0 && !persistImportedGoals(designId, [...stored, ...added]))
     throw new Error("Couldn't store the goals, because browser storage is full or blocked.");
-  return goals.length - stored.length;
+  return { added: added.length, rejected: missing.length - added.length };
 }

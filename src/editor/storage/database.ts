@@ -23,6 +23,8 @@ export interface SnapshotRecord {
   readonly text: string;
   readonly length: number;
   readonly savedAtMs: number;
+  /** Set if a backup import added this version to an existing design. */
+  readonly isMerged?: true;
 }
 
 /** Version names are stored separately from snapshots, so that listing versions doesn't read any design text. */

@@ -342,7 +342,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       const backup = (await copies?.find(design.id)) ?? null;
       const minRevision = backup?.text === null ? backup.revision + 1 : 1;
       const importOptions = { kinds, nowMs: clock.nowMs(), minRevision, addsCopy };
-      const imported = await write(async (database) => {
+      // An import doesn't free up space, because that would delete versions to add others.
+      const imported = await connection.write(async (database) => {
         const { importBackupDesign } = await import("./import-backup-design.ts");
         return succeed(await importBackupDesign(database, design, importOptions));
       });

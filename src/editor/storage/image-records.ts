@@ -39,13 +39,17 @@ const queryImages = (database: PlimsollDatabase, designId: string) =>
 const keysOf = (designId: string, names: Iterable<string>) =>
   [...names].map((name): [string, string] => [designId, name]);
 
-/** Stores any images that are missing. Call this in the transaction that saves the records that reference them. */
-export async function putImages(database: PlimsollDatabase, designId: string, images: ImageDataByRef): Promise<void> {
-  if (images.size === 0) return;
+/**
+ * Stores any images that are missing, and returns their number. Call this in the transaction that saves the records
+ * that reference them.
+ */
+export async function putImages(database: PlimsollDatabase, designId: string, images: ImageDataByRef): Promise<number> {
+  if (images.size === 0) return 0;
   const keys = keysOf(designId, images.keys());
   const existingKeys = await database.images.where("[designId+name]").anyOf(keys).primaryKeys();
   const names = new Set(existingKeys.map(([, name]) => name));
   await database.images.bulkAdd(imageRecords(designId, images).filter(({ name }) => !names.has(name)));
+  return images.size - names.size;
 }
 
 /** Call this in the transaction that deletes the design. */

@@ -1,13 +1,14 @@
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
-import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
+import type { ReadableDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { addMergeCounts, noMergeCounts } from "#src/editor/session/merge-counts.ts";
 import type { BackupImport, DesignSummary } from "#src/editor/session/ports.ts";
 import { type DesignRecord, type PlimsollDatabase, recordVersion, type SnapshotRecord } from "./database.ts";
 import { serializeForStorage, snapshotOf, summaryOf } from "./design-records.ts";
 import { putImages } from "./image-records.ts";
-import { readSnapshotMetadata } from "./snapshot-records.ts";
+import { mergeVersions } from "./merge-versions.ts";
 
 interface ImportOptions {
   readonly kinds: KindDirectory;
@@ -18,8 +19,9 @@ interface ImportOptions {
 }
 
 /**
- * Imports a design and its versions from a backup. If a different design has its ID, the import is a copy with a
- * content-derived ID, so that importing the same backup twice adds nothing. `added` is the new record, if any.
+ * Merges a backed-up design into the stored design with its ID. If some versions don't fit there, because they're later
+ * or the histories have diverged, the whole history also goes into a copy. The copy's ID is derived from its content,
+ * so that importing the same backup twice adds nothing. `added` is the new record, if any.
  */
 export async function importBackupDesign(
   database: PlimsollDatabase,
@@ -27,37 +29,54 @@ export async function importBackupDesign(
   { kinds, nowMs, minRevision, addsCopy }: ImportOptions,
 ): Promise<Omit<BackupImport, "isAdded"> & { readonly added: DesignRecord | null }> {
   const { designs, snapshots, versionNames, images } = database;
+  const versions = listBackedUpVersions(design);
+  const copy = nameAsCopy(design, kinds);
+  const normalize = (text: string) => reformat(text === copy.text ? design.text : text, kinds);
+  const isSameDesign = (left: string, right: string) => left === right || normalize(left) === normalize(right);
   return database.transaction("rw", designs, snapshots, versionNames, images, async () => {
+    let original: DesignSummary | null = null;
     let changed: DesignSummary | null = null;
-    let copy = design;
-    let isInHistory = false;
+    let merged = noMergeCounts;
+    let isMerged = false;
     let id = design.id;
     for (let number = 1; ; number++) {
       const stored = await designs.get(id);
       if (stored === undefined) break;
-      if (stored.text === design.text || stored.text === copy.text)
-        return { stored: summaryOf(stored), changed, added: null };
-      if (changed === null) {
-        changed = summaryOf(stored);
-        copy = nameAsCopy(design, kinds);
+      original ??= summaryOf(stored);
+      if (!isMerged) {
+        const merge = await mergeVersions(database, stored, { versions, images: design.pictures, isSameDesign });
+        merged = addMergeCounts(merged, merge.counts);
+        isMerged = merge.isComplete;
       }
-      isInHistory ||= (await hasVersion(database, id, design.text)) || (await hasVersion(database, id, copy.text));
+      const hasContent = isSameDesign(stored.text, design.text);
+      if (hasContent && isMerged) return { stored: summaryOf(stored), changed, merged, added: null };
+      if (!hasContent && id === design.id) changed = original;
       id = `${design.id.slice(0, 40)}-${checksum(design.text)}${number === 1 ? "" : `-${number}`}`;
     }
-    if (isInHistory && !addsCopy) return { stored: null, changed, added: null };
-    const record = toDesignRecord(id, changed?.name === design.name ? copy : design, nowMs, minRevision);
+    if (isMerged && !addsCopy) return { stored: null, changed, merged, added: null };
+    const record = toDesignRecord(id, original?.name === design.name ? copy : design, nowMs, minRevision);
     await designs.add(record);
-    await snapshots.bulkPut([
-      ...design.versions.map((version) => toSnapshotRecord(id, version, nowMs)),
-      snapshotOf(record),
-    ]);
-    const names = design.versions.flatMap(({ revision, name }) =>
-      name === null ? [] : [{ designId: id, revision, name }],
-    );
+    await snapshots.bulkPut([...versions.map((version) => toSnapshotRecord(id, version, nowMs)), snapshotOf(record)]);
+    const names = versions.flatMap(({ revision, name }) => (name === null ? [] : [{ designId: id, revision, name }]));
     await versionNames.bulkPut(names);
     await putImages(database, id, design.pictures);
-    return { stored: summaryOf(record), changed, added: record };
+    return { stored: summaryOf(record), changed, merged, added: record };
   });
+}
+
+/** Includes the last save, which a backup's list of versions can lack, unless that save is unreadable. */
+function listBackedUpVersions(design: ReadableDesign): readonly StoredVersion[] {
+  const { revision, savedAtMs, text, versions, isRecovered } = design;
+  const others = versions.filter((version) => version.revision !== revision);
+  if (isRecovered && others.some((version) => version.text === text)) return others;
+  const name = versions.find((version) => version.revision === revision)?.name ?? null;
+  return [...others, { revision, savedAtMs, name, text }];
+}
+
+/** Returns the text as this release stores it. `text` might not be a string if the record is corrupt. */
+function reformat(text: string, kinds: KindDirectory): string {
+  const read = readStoredDesign(String(text), kinds);
+  return read.ok ? serializeForStorage(read.value) : text;
 }
 
 function nameAsCopy(design: ReadableDesign, kinds: KindDirectory): ReadableDesign {
@@ -67,21 +86,14 @@ function nameAsCopy(design: ReadableDesign, kinds: KindDirectory): ReadableDesig
   return read.ok ? { ...design, name, text: serializeForStorage({ ...read.value, name }) } : design;
 }
 
-async function hasVersion(database: PlimsollDatabase, id: string, text: string): Promise<boolean> {
-  const sameLengthSnapshots = (await readSnapshotMetadata(database, id)).filter(({ length }) => length === text.length);
-  const candidates = await database.snapshots.bulkGet(
-    sameLengthSnapshots.map(({ revision }): [string, number] => [id, revision]),
-  );
-  return candidates.some((version) => version?.text === text);
-}
-
 function toDesignRecord(id: string, design: ReadableDesign, nowMs: number, minRevision: number): DesignRecord {
   const { name, text, nodeCount, edgeCount, trashedAtMs } = design;
   const savedAtMs = design.savedAtMs ?? nowMs;
+  const laterVersions = design.versions.filter(({ revision }) => revision > design.revision);
   return {
     id,
     name,
-    revision: Math.max(design.revision, minRevision, ...design.versions.map(({ revision }) => revision)),
+    revision: Math.max(design.revision, minRevision, ...laterVersions.map(({ revision }) => revision + 1)),
     recordVersion,
     text,
     checksum: checksum(text),
@@ -95,7 +107,7 @@ function toDesignRecord(id: string, design: ReadableDesign, nowMs: number, minRe
 
 function toSnapshotRecord(
   designId: string,
-  { revision, savedAtMs, text }: ReadableDesign["versions"][number],
+  { revision, savedAtMs, text }: StoredVersion,
   nowMs: number,
 ): SnapshotRecord {
   return { designId, revision, text, length: text.length, savedAtMs: savedAtMs ?? nowMs };

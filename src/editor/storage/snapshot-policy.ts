@@ -17,6 +17,8 @@ export interface SnapshotLimits {
   readonly length: number;
   /** The number of newest snapshots to keep regardless of size. */
   readonly always: number;
+  /** If true, the limits don't apply to versions that a backup import merged. */
+  readonly keepsMerged: boolean;
 }
 
 export const defaultSnapshotLimits: SnapshotLimits = {
@@ -25,9 +27,17 @@ export const defaultSnapshotLimits: SnapshotLimits = {
   daily: 60,
   length: 20_000_000,
   always: 5,
+  keepsMerged: true,
 };
 /** These limits apply if browser storage is full. */
-export const lowSpaceSnapshotLimits: SnapshotLimits = { newest: 3, hourly: 0, daily: 5, length: 2_000_000, always: 1 };
+export const lowSpaceSnapshotLimits: SnapshotLimits = {
+  newest: 3,
+  hourly: 0,
+  daily: 5,
+  length: 2_000_000,
+  always: 1,
+  keepsMerged: false,
+};
 
 /**
  * Returns the revisions to delete: all except the newest ones and the last of each hour and day. Snapshots are sorted

@@ -1,7 +1,7 @@
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { SavedVersion, StorageResult } from "#src/editor/session/ports.ts";
-import type { PlimsollDatabase } from "./database.ts";
+import type { PlimsollDatabase, SnapshotRecord } from "./database.ts";
 import { readImages } from "./image-records.ts";
 import { findSnapshotsToPrune, type SnapshotLimits, type SnapshotMetadata } from "./snapshot-policy.ts";
 import { notFoundError } from "./storage-errors.ts";
@@ -18,10 +18,7 @@ const keyRangeOf = (id: string): readonly [readonly unknown[], readonly unknown[
 ];
 
 /** Returns snapshot metadata, oldest first. Reads only the index, not the snapshot text. */
-export async function readSnapshotMetadata(
-  database: PlimsollDatabase,
-  id: string,
-): Promise<readonly SnapshotMetadata[]> {
+async function readSnapshotMetadata(database: PlimsollDatabase, id: string): Promise<readonly SnapshotMetadata[]> {
   const keys = await database.snapshots
     .where("[designId+revision+savedAtMs+length]")
     .between(...keyRangeOf(id))
@@ -31,7 +28,15 @@ export async function readSnapshotMetadata(
   return entries.map(([, revision, savedAtMs, length]) => ({ revision, savedAtMs, length }));
 }
 
-async function readVersionNames(database: PlimsollDatabase, id: string): Promise<ReadonlyMap<number, string>> {
+/** Returns a design's snapshots, oldest first. */
+export function readSnapshots(database: PlimsollDatabase, id: string): Promise<readonly SnapshotRecord[]> {
+  return database.snapshots
+    .where("[designId+revision]")
+    .between(...keyRangeOf(id))
+    .toArray();
+}
+
+export async function readVersionNames(database: PlimsollDatabase, id: string): Promise<ReadonlyMap<number, string>> {
   const rows = await database.versionNames
     .where("[designId+revision]")
     .between(...keyRangeOf(id))
@@ -67,7 +72,11 @@ export async function pruneSnapshots(database: PlimsollDatabase, id: string, lim
     const names = await readVersionNames(database, id);
     const entries = (await readSnapshotMetadata(database, id)).filter(({ revision }) => !names.has(revision));
     const pruned = findSnapshotsToPrune(entries, limits);
-    await database.snapshots.bulkDelete(pruned.map((revision): [string, number] => [id, revision]));
+    await database.snapshots
+      .where("[designId+revision]")
+      .anyOf(pruned.map((revision) => [id, revision]))
+      .filter(({ isMerged }) => !(isMerged && limits.keepsMerged))
+      .delete();
   });
 }
 

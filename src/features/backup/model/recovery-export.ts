@@ -37,6 +37,10 @@ export function readRecoveredList(bytes: Uint8Array): readonly StoredDesign[] | 
     records.filter(({ store }) => store === "snapshots"),
     ({ id }) => id,
   );
+  const names = groupBy(
+    records.filter(({ store }) => store === "versionNames"),
+    ({ id }) => id,
+  );
   // Image names are unique, so all designs can share one map.
   const images = new Map(records.flatMap(({ store, name, text }) => (store === "images" ? [[name, text]] : [])));
   const designs = new Map<string, RawRecord>();
@@ -46,7 +50,7 @@ export function readRecoveredList(bytes: Uint8Array): readonly StoredDesign[] | 
     if ((designs.get(id)?.revision ?? -1) < (record.revision ?? 0)) designs.set(id, record);
   });
   return [...designs].map(([id, record]) => ({
-    ...toStoredDesign(id, record, versions.get(id) ?? []),
+    ...toStoredDesign(id, record, versions.get(id) ?? [], names.get(id) ?? []),
     pictures: images,
   }));
 }
@@ -55,12 +59,21 @@ function toStoredDesign(
   id: string,
   record: RawRecord,
   versionRecords: readonly RawRecord[],
+  nameRecords: readonly RawRecord[],
 ): Omit<StoredDesign, "pictures"> {
   const { name, savedAtMs, text } = record;
+  const names = new Map(nameRecords.map((row) => [row.revision, row.name]));
   const versions = versionRecords.flatMap((version): StoredVersion[] =>
     version.revision === null
       ? []
-      : [{ revision: version.revision, savedAtMs: version.savedAtMs, name: null, text: version.text }],
+      : [
+          {
+            revision: version.revision,
+            savedAtMs: version.savedAtMs,
+            name: names.get(version.revision) ?? null,
+            text: version.text,
+          },
+        ],
   );
   const revision = Math.max(1, record.revision ?? 1, ...versions.map((version) => version.revision));
   return { id, name, revision, savedAtMs, createdAtMs: null, trashedAtMs: null, text, versions };
