@@ -8,6 +8,7 @@ import { useToast } from "#src/editor/widgets/toast.tsx";
 import { writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
 import { loadAllGoals } from "#src/features/interview/ui/goals/goal-storage.ts";
 import styles from "./application.module.css";
+import { backupFile } from "./backup-file.ts";
 import { flushOpenDesign, recordBackupTime } from "./services.ts";
 
 interface Backups {
@@ -15,6 +16,8 @@ interface Backups {
   readonly save: () => void;
   /** Imports the items in a backup that this browser doesn't have yet. */
   readonly add: (file: File) => Promise<void>;
+  /** Imports the earlier backup that automatic backup offers. */
+  readonly addEarlier: () => void;
   /** The progress bar, and the dialog that offers backed-up versions. */
   readonly element: ReactNode;
 }
@@ -70,7 +73,7 @@ export function useBackups(): Backups {
   }, [run]);
 
   const add = useCallback(
-    (file: File) =>
+    (file: File, onImported?: () => Promise<void>) =>
       run(`Import of "${file.name}"`, async (onProgress, signal) => {
         setDialog(null);
         const [{ restoreBackup }, { ChangedDesignsDialog }] = await Promise.all([
@@ -78,12 +81,20 @@ export function useBackups(): Backups {
           import("./backup/changed-designs-dialog.tsx"),
         ]);
         const outcome = await restoreBackup(file, onProgress, signal);
+        void onImported?.();
         if (outcome.changed.length === 0) return outcome.message;
         setDialog(<ChangedDesignsDialog {...outcome} onClose={() => setDialog(null)} />);
         return null;
       }),
     [run],
   );
+
+  function addEarlier(): void {
+    backupFile.openEarlier().then(
+      (file) => add(file, backupFile.dismissEarlier),
+      (error: unknown) => showToast({ message: `Import failed: ${errorMessageOf(error)}`, tone: "over" }),
+    );
+  }
 
   const progress = running !== null && (
     <section className={styles["backup"]} aria-label={running.name}>
@@ -100,6 +111,7 @@ export function useBackups(): Backups {
   return {
     save,
     add,
+    addEarlier,
     element: (
       <>
         {progress}

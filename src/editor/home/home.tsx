@@ -23,6 +23,7 @@ import { useToast } from "#src/editor/widgets/toast.tsx";
 import { type Template, templates } from "#src/io/templates/templates.ts";
 import { DesignList } from "./design-list.tsx";
 import styles from "./designs.module.css";
+import { EarlierBackupNotice } from "./earlier-backup-notice.tsx";
 import { EmptyTrash } from "./empty-trash.tsx";
 import { HomeCommandPalette, type QuestionSearch } from "./home-command-palette.tsx";
 import { HomeMenu } from "./home-menu.tsx";
@@ -52,6 +53,7 @@ interface HomeProps {
   readonly onOpenFile: () => void;
   readonly onSaveBackup: () => void;
   readonly backupFile: BackupFileControls;
+  readonly onImportEarlierBackup: () => void;
   /** Snoozes the backup reminder for a week. */
   readonly onSnoozeBackup: () => void;
   readonly analyze: Analyze;
@@ -130,6 +132,7 @@ export function Home(props: HomeProps) {
         <HomeMenu file={file} controls={backupFile} onSaveBackup={onSaveBackup} />
       </PageBar>
       <StorageNotices health={health} />
+      <EarlierBackupNotice file={file} controls={backupFile} onImport={props.onImportEarlierBackup} />
       {props.notices}
       <main className={styles["content"]}>
         <div className={styles["heading"]}>

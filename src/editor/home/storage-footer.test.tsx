@@ -19,7 +19,7 @@ test("advises a backup in Safari, and not the Dock, whose app has its own storag
       health={createStore(() => safari as StorageHealth)}
       isTrashShown={false}
       onShowTrash={vi.fn()}
-      backupFile={{ choose: vi.fn(), resume: vi.fn(), stop: vi.fn() }}
+      backupFile={{ choose: vi.fn(), resume: vi.fn(), dismissEarlier: vi.fn(), stop: vi.fn() }}
       onSaveBackup={vi.fn()}
       onSnooze={vi.fn()}
     />,

@@ -97,7 +97,7 @@ function describeAutoBackup(file: BackupFileState): ReactNode {
     case "kept":
       return (
         <>
-          Your designs are stored in this browser and backed up to <strong>{file.name}</strong>.
+          Your designs are stored in this browser and backed up to <strong>{file.name}</strong>. {file.warning}
         </>
       );
     case "forbidden":
@@ -115,8 +115,7 @@ function describeAutoBackup(file: BackupFileState): ReactNode {
     case "held":
       return (
         <>
-          Some designs are missing from this browser, so backups to <strong>{file.name}</strong> are paused. Import that
-          file to restore them.
+          Backups to <strong>{file.name}</strong> are paused.
         </>
       );
   }
@@ -125,7 +124,6 @@ function describeAutoBackup(file: BackupFileState): ReactNode {
 const resumeLabels: Partial<Record<BackupFileState["state"], string>> = {
   forbidden: "Allow",
   failed: "Try again",
-  held: "Overwrite backup",
 };
 
 function withPeriod(sentence: string): string {

@@ -10,8 +10,13 @@ export function backupName(at: Date): string {
   return `Plimsoll ${formatLocalDate(at.getTime())}.plimsoll-backup.zip`;
 }
 
-export function describeOmittedItems(omitted: readonly string[]): string {
-  return `The backup is too large to include ${formatQuotedNames(omitted)}. Download the missing items separately.`;
+/** Returns null if the backup is complete. */
+export function describeOmittedItems({ skippedNames, skippedVersions }: BackupSummary): string | null {
+  const versions = skippedVersions === 0 ? [] : [formatQuantity(skippedVersions, "earlier version")];
+  const omitted = [...skippedNames.map((name) => `"${name}"`), ...versions];
+  if (omitted.length === 0) return null;
+  const advice = skippedNames.length === 0 ? "" : " Download the missing items separately.";
+  return `The backup is too large to include ${formatNameList(omitted)}.${advice}`;
 }
 
 /** Returns a phrase such as "3 designs, 1 interview, and 2 goals", without the counts that are 0. */
@@ -31,11 +36,11 @@ interface BackupSummary {
   readonly skippedVersions: number;
 }
 
-export function describeBackup({ designs, interviews, goals, skippedNames, skippedVersions }: BackupSummary): string {
-  const versions = skippedVersions === 0 ? "" : `, without ${formatQuantity(skippedVersions, "earlier version")}`;
-  const missing = skippedNames.length === 0 ? "" : ` ${describeOmittedItems(skippedNames)}`;
+export function describeBackup(summary: BackupSummary): string {
+  const { designs, interviews, goals } = summary;
   const contents = listCounts(formatQuantity(designs, "design"), { interview: interviews, goal: goals });
-  return `Saved a backup of ${contents}${versions}.${missing}`;
+  const omitted = describeOmittedItems(summary);
+  return `Saved a backup of ${contents}.${omitted === null ? "" : ` ${omitted}`}`;
 }
 
 const dateTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });

@@ -7,6 +7,7 @@ import { addListener, callAll } from "#src/core/util/listeners.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Clock, DesignSummary, SaveExtras, StorageResult } from "#src/editor/session/ports.ts";
 import type { Connection } from "./connection.ts";
+import { clearContinuityId } from "./continuity-id.ts";
 import { type DesignRecord, type PlimsollDatabase, recordVersion } from "./database.ts";
 import type { DesignDatabase } from "./design-database.ts";
 import {
@@ -108,7 +109,10 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       hasCheckedForMissing = true;
       const stored = new Set(idsOf(summaries));
       const missingDesigns = readNameIndex(options.names).filter((row) => !stored.has(row.id));
-      if (missingDesigns.length > 0) options.onMissingDesigns(missingDesigns);
+      if (missingDesigns.length > 0) {
+        await connection.write(async (database) => succeed(await clearContinuityId(database)));
+        options.onMissingDesigns(missingDesigns);
+      }
       writeNameIndex(options.names, summaries);
     }
     return succeed(summaries);
@@ -366,6 +370,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
           const stored = await database.designs.get(record.id);
           if (stored !== undefined && stored.recordVersion > recordVersion) return fail(newerRecordError);
           if (stored !== undefined && stored.revision >= record.revision) return succeed(false);
+          await clearContinuityId(database);
           await database.designs.put(record);
           await database.snapshots.put(snapshotOf(record));
           await putEditingRecord(database, record.id, hasSpace ? editingRecord : null);

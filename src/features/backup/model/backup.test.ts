@@ -229,6 +229,7 @@ describe("the recovery page's export", () => {
     { store: "designs", id: "a", revision: 2, name: "Two", savedAtMs: 5, text: text2 },
     { store: "designs", id: "b", revision: 1, name: "Damaged", savedAtMs: null, text: '{\n  "id": "b"\n}' },
     { store: "snapshots", id: "a", revision: 1, name: "a", savedAtMs: 4, text: text1 },
+    { store: "versionNames", id: "a", revision: 1, name: "Draft", savedAtMs: null, text: "{}" },
     { store: "second copies", id: "c", revision: 9, name: "Lost", savedAtMs: 6, text: text1 },
     { store: "images", id: "a", revision: null, name: "picture:3-1", savedAtMs: null, text: "abc" },
   ];
@@ -236,7 +237,7 @@ describe("the recovery page's export", () => {
 
   test("is read with its versions and local backups", () => {
     const [two, damaged, fromLocalBackup] = readAll(bytes);
-    const versions = [{ revision: 1, savedAtMs: 4, name: null, text: text1 }];
+    const versions = [{ revision: 1, savedAtMs: 4, name: "Draft", text: text1 }];
     expect(two?.read).toMatchObject({ ok: true, value: { id: "a", name: "Two", revision: 2, text: text2, versions } });
     expect(two?.read).toMatchObject({ value: { pictures: new Map([["picture:3-1", "abc"]]) } });
     expect(damaged).toMatchObject({ name: "Damaged", read: { ok: false } });

@@ -28,16 +28,18 @@ interface BackupWriter {
 
 const encoder = new TextEncoder();
 
-/** Writes designs one at a time so that only one is in memory. `onBytes` receives the ZIP file in chunks. */
+/**
+ * Writes designs one at a time so that only one is in memory. `onBytes` receives the ZIP file in chunks. A design's
+ * earlier versions can use one of `shareCount` equal shares of half the size limit.
+ */
 export function createBackupWriter(
-  designCount: number,
+  shareCount: number,
   onBytes: (chunk: Uint8Array) => void,
   maxBytes = maxBackupBytes,
 ): BackupWriter {
   /** Reserves 10% of the size limit for the manifest. */
   const fileBudget = 0.9 * maxBytes;
-  /** Earlier versions can use half of the size limit, split evenly among the designs. */
-  const versionBudget = maxBytes / 2 / designCount;
+  const versionBudget = maxBytes / 2 / shareCount;
   const rows: ManifestDesign[] = [];
   const interviews: InterviewRow[] = [];
   let usedBytes = 0;

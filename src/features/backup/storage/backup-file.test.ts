@@ -1,17 +1,27 @@
 import { expect, test } from "vitest";
 import type { BackupFileState } from "#src/editor/session/backup-file.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
-import { type BackupFileRecord, createBackupFile, type FileHandle } from "./backup-file.ts";
+import { type BackupFileRecord, createBackupFile } from "./backup-file.ts";
+import type { FileHandle, FolderHandle } from "./backup-folder.ts";
 
-/** Fake file handle that commits its content on close. */
-class MemoryFile implements FileHandle {
-  readonly name = "All.zip";
-  content = "previous content";
+const firstName = "Plimsoll.plimsoll-backup.zip";
+const secondName = "Plimsoll 2.plimsoll-backup.zip";
+
+/** Fake folder whose files commit their content on close. */
+class MemoryFolder implements FolderHandle {
+  readonly kind = "directory";
+  readonly name = "Backups";
+  /** File contents by name, oldest first. */
+  readonly files: Record<string, string>;
   permission: PermissionState = "granted";
   grantsOnRequest = true;
   /** If set, writes fail with this message. */
   writeError: string | null = null;
   writes = 0;
+
+  constructor(files: Record<string, string> = {}) {
+    this.files = { ...files };
+  }
 
   async queryPermission(): Promise<PermissionState> {
     return this.permission;
@@ -22,7 +32,25 @@ class MemoryFile implements FileHandle {
     return this.permission;
   }
 
-  async createWritable() {
+  async *values(): AsyncIterable<FileHandle> {
+    for (const name of Object.keys(this.files)) yield this.getFileHandle(name);
+  }
+
+  async getFileHandle(name: string, options?: { readonly create: boolean }): Promise<FileHandle> {
+    if (options?.create) this.files[name] ??= "";
+    if (!(name in this.files)) throw new DOMException(name, "NotFoundError");
+    const lastModified = Object.keys(this.files).indexOf(name);
+    return {
+      kind: "file",
+      name,
+      queryPermission: () => this.queryPermission(),
+      requestPermission: () => this.requestPermission(),
+      getFile: async () => new File([this.files[name] ?? ""], name, { lastModified }),
+      createWritable: async () => this.openForWriting(name),
+    };
+  }
+
+  openForWriting(name: string) {
     let buffered = "";
     return {
       write: async (file: Blob) => {
@@ -30,7 +58,7 @@ class MemoryFile implements FileHandle {
         if (this.writeError !== null) throw new Error(this.writeError);
       },
       close: async () => {
-        this.content = buffered;
+        this.files[name] = buffered;
         this.writes += 1;
       },
       abort: async () => {},
@@ -49,16 +77,17 @@ const design = (id: string, revision: number): DesignSummary => ({
   trashedAtMs: null,
 });
 
-function browserWith(file: MemoryFile) {
+function browserWith(folder: MemoryFolder) {
   const browser = {
     record: null as BackupFileRecord | null,
-    designs: [design("a", 1)] as readonly DesignSummary[] | null,
+    designs: [design("a", 1)] as readonly DesignSummary[],
     otherContentVersion: "",
-    hasLostDesigns: false,
+    continuityId: "first" as string | null,
+    hasContent: false,
     warning: null as string | null,
     states: [] as BackupFileState[],
     written: 0,
-    pick: async (): Promise<FileHandle> => file,
+    pick: async (): Promise<FolderHandle> => folder,
     /** Hook that runs while the backup is being created. */
     duringBackup: async (): Promise<void> => {},
   };
@@ -73,9 +102,10 @@ function browserWith(file: MemoryFile) {
       pick: () => browser.pick(),
       designs: async () => browser.designs,
       otherContentVersion: async () => browser.otherContentVersion,
-      hasLostDesigns: () => browser.hasLostDesigns,
+      continuityId: async () => browser.continuityId,
+      hasContentOf: async () => browser.hasContent,
       async makeBackup() {
-        const text = (browser.designs ?? []).map(({ id, revision }) => `${id}${revision}`).join(" ");
+        const text = browser.designs.map(({ id, revision }) => `${id}${revision}`).join(" ");
         await browser.duringBackup();
         return { file: new Blob([text]), warning: browser.warning };
       },
@@ -89,32 +119,32 @@ function browserWith(file: MemoryFile) {
 }
 
 test("the backup file is rewritten if only a goal or an interview changes", async () => {
-  const file = new MemoryFile();
-  const { browser, open } = browserWith(file);
+  const folder = new MemoryFolder();
+  const { browser, open } = browserWith(folder);
   await open().choose();
   browser.otherContentVersion = "one more goal";
   await open().update();
-  expect(file.writes).toBe(2);
+  expect(folder.writes).toBe(2);
 });
 
 test("the backup file is written when it's chosen, then only after changes, including after a reload", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
   const first = open();
   await first.update();
   expect(state()).toEqual({ state: "none" });
   await first.choose();
-  expect(file.content).toBe("a1");
-  expect(state()).toEqual({ state: "kept", name: "All.zip" });
+  expect(folder.files[firstName]).toBe("a1");
+  expect(state()).toEqual({ state: "kept", name: `Backups/${firstName}`, warning: null });
   await first.update();
-  expect(file.writes).toBe(1);
+  expect(folder.writes).toBe(1);
   browser.designs = [design("a", 2), design("b", 1)];
   await open().update();
-  expect([file.content, file.writes, browser.written]).toEqual(["a2 b1", 2, 2]);
+  expect([folder.files[firstName], folder.writes, browser.written]).toEqual(["a2 b1", 2, 2]);
 });
 
-test("canceling the file picker does nothing, and a picker error is reported", async () => {
-  const { browser, open, state } = browserWith(new MemoryFile());
+test("canceling the folder picker does nothing, and a picker error is reported", async () => {
+  const { browser, open, state } = browserWith(new MemoryFolder());
   browser.pick = () => Promise.reject(new DOMException("closed", "AbortError"));
   await open().choose();
   expect(browser.states).toEqual([]);
@@ -124,51 +154,53 @@ test("canceling the file picker does nothing, and a picker error is reported", a
 });
 
 test("nothing is written after permission is revoked until the user grants it again", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
   const backupFile = open();
   await backupFile.choose();
   browser.designs = [design("a", 2)];
-  file.permission = "prompt";
+  folder.permission = "prompt";
   await backupFile.update();
-  expect(state()).toEqual({ state: "forbidden", name: "All.zip" });
-  file.grantsOnRequest = false;
+  expect(state()).toEqual({ state: "forbidden", name: `Backups/${firstName}` });
+  folder.grantsOnRequest = false;
   await backupFile.resume();
-  expect([state()?.state, file.content]).toEqual(["forbidden", "a1"]);
-  file.grantsOnRequest = true;
+  expect([state()?.state, folder.files[firstName]]).toEqual(["forbidden", "a1"]);
+  folder.grantsOnRequest = true;
   await backupFile.resume();
-  expect([state()?.state, file.content]).toEqual(["kept", "a2"]);
+  expect([state()?.state, folder.files[firstName]]).toEqual(["kept", "a2"]);
 });
 
 test("a failed write is reported, leaves the file unchanged, and is retried on the next update", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
   const backupFile = open();
   await backupFile.choose();
   browser.designs = [design("a", 2)];
-  file.writeError = "the disk is full";
+  folder.writeError = "the disk is full";
   await backupFile.update();
-  expect(state()).toEqual({ state: "failed", name: "All.zip", message: "the disk is full" });
-  expect([file.content, browser.written]).toEqual(["a1", 1]);
-  file.writeError = null;
+  expect(state()).toEqual({ state: "failed", name: `Backups/${firstName}`, message: "the disk is full" });
+  expect([folder.files[firstName], browser.written]).toEqual(["a1", 1]);
+  folder.writeError = null;
   await backupFile.update();
-  expect([state()?.state, file.content]).toEqual(["kept", "a2"]);
+  expect([state()?.state, folder.files[firstName]]).toEqual(["kept", "a2"]);
 });
 
-test("an incomplete backup is still written, and its warning is reported on every update", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
-  browser.warning = 'The backup is too large to include "B"';
-  const backupFile = open();
-  await backupFile.choose();
-  await backupFile.update();
-  expect(state()).toMatchObject({ state: "failed", message: browser.warning });
-  expect([file.content, file.writes]).toEqual(["a1", 2]);
+test("an incomplete backup doesn't replace a complete one, and its warning is reported on every update", async () => {
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
+  await open().choose();
+  browser.warning = 'The backup is too large to include "B".';
+  for (const revision of [2, 3, 3]) {
+    browser.designs = [design("a", revision)];
+    await open().update();
+    expect(state()).toMatchObject({ state: "kept", warning: browser.warning });
+  }
+  expect(folder.files).toEqual({ [firstName]: "a1", [secondName]: "a3" });
 });
 
 test("stopping during a write leaves the file unchanged and prevents later writes", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
   const backupFile = open();
   await backupFile.choose();
   browser.designs = [design("a", 2)];
@@ -178,24 +210,69 @@ test("stopping during a write leaves the file unchanged and prevents later write
   };
   await backupFile.update();
   await stopping;
-  expect([state(), file.content, browser.record]).toEqual([{ state: "none" }, "a1", null]);
+  expect([state(), folder.files[firstName], browser.record]).toEqual([{ state: "none" }, "a1", null]);
   await backupFile.update();
-  expect(file.writes).toBe(1);
+  expect(folder.writes).toBe(1);
 });
 
-test("the backup file isn't overwritten after the browser loses designs, until the user resumes", async () => {
-  const file = new MemoryFile();
-  const { browser, open, state } = browserWith(file);
+test("choosing a folder offers its newest backup until it's dismissed, and changes none of its files", async () => {
+  const files = { [firstName]: "old", "Mine.plimsoll-backup (1).zip": "newer", "Other.zip": "unrelated" };
+  const folder = new MemoryFolder(files);
+  const { open, state } = browserWith(folder);
   await open().choose();
+  await open().update();
+  expect(state()).toMatchObject({ earlierName: "Mine.plimsoll-backup (1).zip" });
+  expect(await (await open().openEarlier()).text()).toBe("newer");
+  await open().dismissEarlier();
+  expect(state()).toEqual({ state: "kept", name: `Backups/${secondName}`, warning: null });
+  expect(folder.files).toEqual({ ...files, [secondName]: "a1" });
+});
+
+test.each(["after a loss", null])("backups go to a new file if the continuity ID is %s", async (continuityId) => {
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
+  await open().choose();
+  browser.continuityId = continuityId;
   browser.designs = [];
   await open().update();
-  expect(file.content).toBe("a1");
+  expect(state()).toMatchObject({ state: "kept", earlierName: firstName });
   browser.designs = [design("new", 1)];
-  browser.hasLostDesigns = true;
   await open().update();
-  browser.hasLostDesigns = false;
+  expect(folder.files).toEqual({ [firstName]: "a1", [secondName]: "new1" });
+});
+
+test("a file that something else replaced isn't overwritten", async () => {
+  const folder = new MemoryFolder();
+  const { open } = browserWith(folder);
+  await open().choose();
+  folder.files[firstName] = "from another browser";
   await open().update();
-  expect([state()?.state, file.content]).toEqual(["held", "a1"]);
+  expect(folder.files).toEqual({ [firstName]: "from another browser", [secondName]: "a1" });
+});
+
+test("the file isn't replaced if storage loses data while the backup is created", async () => {
+  const folder = new MemoryFolder();
+  const { browser, open, state } = browserWith(folder);
+  await open().choose();
+  browser.designs = [design("a", 2)];
+  browser.duringBackup = async () => {
+    browser.continuityId = "after a loss";
+  };
+  await open().update();
+  expect([state()?.state, folder.files[firstName]]).toEqual(["failed", "a1"]);
+});
+
+test("an earlier release's file is replaced only once the browser has its content", async () => {
+  const folder = new MemoryFolder({ "All.zip": "previous content" });
+  const { browser, open, state } = browserWith(folder);
+  browser.record = { handle: await folder.getFileHandle("All.zip") };
   await open().resume();
-  expect([state()?.state, file.content]).toEqual(["kept", "new1"]);
+  expect(state()).toEqual({ state: "held", name: "All.zip" });
+  expect(await (await open().openEarlier()).text()).toBe("previous content");
+  browser.hasContent = true;
+  await open().update();
+  browser.hasContent = false;
+  browser.designs = [design("a", 2)];
+  await open().update();
+  expect([state()?.state, folder.files]).toEqual(["kept", { "All.zip": "a2" }]);
 });

@@ -11,17 +11,24 @@ import { openStoredDesigns } from "./stored-designs.ts";
 const post = (message: BackupWriterMessage): void => self.postMessage(message);
 
 self.onmessage = (event: MessageEvent<BackupWriterRequest>) => {
-  write(event.data).then(
+  writeWithinLimit(event.data).then(
     (backup) => post({ type: "written", backup }),
     (error: unknown) => post({ type: "failed", message: errorMessageOf(error) }),
   );
 };
 
-async function write(request: BackupWriterRequest): Promise<WrittenBackup> {
+/** Rations each design's versions only if the whole backup doesn't fit. */
+async function writeWithinLimit(request: BackupWriterRequest): Promise<WrittenBackup> {
+  const whole = await write(request, false);
+  return whole.skippedVersions + whole.skippedNames.length === 0 ? whole : write(request, true);
+}
+
+async function write(request: BackupWriterRequest, rationsVersions: boolean): Promise<WrittenBackup> {
   const designs = await openStoredDesigns(indexedDB);
   const total = designs.ids.length;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
-  const writer = createBackupWriter(Math.max(1, total), (chunk) => chunks.push(new Uint8Array(chunk)));
+  const shareCount = rationsVersions ? Math.max(1, total) : 1;
+  const writer = createBackupWriter(shareCount, (chunk) => chunks.push(new Uint8Array(chunk)));
   const skippedNames: string[] = [];
   let count = 0;
   let goalCount = 0;
