@@ -55,8 +55,8 @@ export function StorageNotices({ health, isEditing = false }: StorageNoticesProp
           onDismiss={() => health.setState({ restored: [] })}
         >
           The browser lost {restored.map(({ name }) => name).join(", ")}. Plimsoll restored{" "}
-          {restored.length === 1 ? "it" : "them"} from a local backup of the last save. To add any missing
-          versions, import a backup file.
+          {restored.length === 1 ? "it" : "them"} from a local backup of the last save. To add any missing versions,
+          import a backup file.
         </Banner>
       )}
       {recovered.map((edits) => (

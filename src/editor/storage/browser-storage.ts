@@ -15,6 +15,7 @@ import type { TextStore } from "./name-index.ts";
 import { withRecoveryNotes } from "./recovery-notes.ts";
 import { startLocalBackupWorker } from "./start-local-backup-worker.ts";
 import { withLocalBackups } from "./with-local-backups.ts";
+import { withNamedVersionBackups } from "./with-named-version-backups.ts";
 
 interface HealthStore {
   getState(): StorageHealth;
@@ -71,7 +72,7 @@ export function openBrowserStorage({ kinds, clock, health, flush, onDataLoss }: 
     },
   });
   const storage = withLocalBackups({
-    database,
+    database: withNamedVersionBackups(database, connection),
     copies: localBackups,
     kinds,
     onRestored: (designs) => health.setState({ restored: [...health.getState().restored, ...designs] }),
