@@ -1,6 +1,8 @@
 import { expectAccessible } from "./support/accessibility.ts";
+import { createDesignWithHistory, deleteDatabase, renameAndSave, storedVersionNames } from "./support/backups.ts";
 import {
   captureDownload,
+  clickMenuItem,
   designName,
   dropFile,
   openTemplate,
@@ -69,6 +71,68 @@ test("restoring a backup in another browser adds its designs to the existing one
     expect((await storedDesign(otherPage, "Links, second thoughts")).nodeCount).toBe(0);
   });
   await otherContext.close();
+});
+
+test("a backup returns the versions that were lost with the database, also while the design is open", async ({
+  page,
+}) => {
+  await createDesignWithHistory(page);
+  const before = await storedSnapshots(page);
+  const backup = await captureDownload(page, () => clickMenuItem(page, "Back up all designs"));
+
+  await deleteDatabase(page);
+  // Without their local backups, only the file has the named versions.
+  await page.evaluate(async () => {
+    const root = await navigator.storage.getDirectory();
+    await root.removeEntry("version-copies-1", { recursive: true }).catch(() => {});
+  });
+  await page.goto("/");
+  await expect(page.getByText("Restored a lost design")).toBeVisible();
+  expect(await storedSnapshots(page)).toHaveLength(1);
+
+  await page.getByRole("link", { name: "Open Links" }).click();
+  await expect(designName(page)).toHaveValue("Links");
+  await dropFile(page, backup.name, backup.bytes);
+  await expect(page.getByText("Added 2 versions and 1 version name.")).toBeVisible();
+  expect(await storedSnapshots(page)).toMatchObject([...before]);
+  await dropFile(page, backup.name, backup.bytes);
+  await expect(page.getByText("Added nothing, skipped 1 that already existed.")).toBeVisible();
+
+  await renameAndSave(page, "Links, continued");
+  expect(await storedDesigns(page)).toHaveLength(1);
+  expect(await storedSnapshots(page)).toHaveLength(4);
+  expect(await storedVersionNames(page)).toEqual(["Reviewed"]);
+
+  await test.step("a design that was edited and trashed since gets its versions too", async () => {
+    await page.getByRole("button", { name: "All designs" }).click();
+    await page.getByRole("button", { name: "More actions for Links, continued" }).click();
+    await page.getByRole("menuitem", { name: "Move to trash" }).click();
+    await expect(page.getByRole("button", { name: "Trash 1" })).toBeVisible();
+    await deleteDatabase(page);
+    await page.goto("/");
+    await expect(page.getByRole("button", { name: "Trash 1" })).toBeVisible();
+    await dropFile(page, backup.name, backup.bytes);
+    const dialog = page.getByRole("dialog", { name: "1 design differs from the backup" });
+    await expect(dialog).toContainText('Added 2 versions. "Links, continued" is in the trash.');
+    expect(await storedSnapshots(page)).toHaveLength(4);
+  });
+});
+
+test("an import says so if storage is full", async ({ page, browser, baseURL }) => {
+  await openTemplate(page);
+  await page.getByRole("button", { name: "All designs" }).click();
+  await expect(page.getByRole("heading", { name: "Recent designs" })).toBeVisible();
+  const backup = await captureDownload(page, () => clickMenuItem(page, "Back up all designs"));
+
+  const otherPage = await browser.newPage({ baseURL: baseURL ?? "" });
+  await otherPage.goto("/");
+  await expect(otherPage.getByRole("button", { name: /^Blank canvas/ })).toBeVisible();
+  const session = await otherPage.context().newCDPSession(otherPage);
+  await session.send("Storage.overrideQuotaForOrigin", { origin: new URL("/", baseURL).href, quotaSize: 1 });
+  await dropFile(otherPage, backup.name, backup.bytes);
+  const message = "failed: Browser storage is full. Free up space, and import the backup again. Added nothing.";
+  await expect(otherPage.getByText(message).first()).toBeVisible();
+  await otherPage.close();
 });
 
 test("both downloads from the recovery page can be imported, and a corrupted design doesn't block the others", async ({

@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { deleteDatabase, namePreviousVersion, renameAndSave, storedVersionNames } from "./support/backups.ts";
 import {
   designName,
   openTemplate,
@@ -40,6 +41,26 @@ test("if the browser deletes the database, the last saved designs are restored w
   await page.reload();
   await expect(page.getByRole("link", { name: "Open Links" })).toBeVisible();
   await expect(notice).toHaveCount(0);
+});
+
+test("named versions are restored with their design, and deleted with it", async ({ page }) => {
+  await openTemplate(page);
+  await renameAndSave(page, "Links");
+  await namePreviousVersion(page, "Draft");
+  await namePreviousVersion(page, "Reviewed");
+  // A read fails if the file changes during it.
+  await expect(async () => expect(await page.evaluate(listBackedUpNames)).toEqual(["Reviewed"])).toPass();
+  const before = await storedSnapshots(page);
+
+  await deleteDatabase(page);
+  await page.goto("/");
+  await expect(page.getByText("Restored a lost design")).toBeVisible();
+  await expect.poll(() => storedVersionNames(page)).toEqual(["Reviewed"]);
+  expect(await storedSnapshots(page)).toMatchObject([...before]);
+
+  await page.getByRole("link", { name: "Open Links" }).click();
+  await deletePermanently(page, "Links");
+  await expect(async () => expect(await page.evaluate(listBackedUpNames)).toEqual([])).toPass();
 });
 
 test("a finished interview is restored from the local backup until it's deleted", async ({ page }) => {
@@ -108,6 +129,20 @@ async function clickDesignAction(page: Page, design: string, entry: string): Pro
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
+/** Returns the version names that have a local backup. Runs in the page. */
+async function listBackedUpNames(): Promise<readonly string[]> {
+  const root = await (await navigator.storage.getDirectory()).getDirectoryHandle("version-copies-1");
+  const names: string[] = [];
+  for await (const id of root.keys()) {
+    const folder = await root.getDirectoryHandle(id);
+    for await (const revision of folder.keys()) {
+      const file = await (await folder.getFileHandle(revision)).getFile();
+      names.push(JSON.parse(await file.text()).name);
+    }
+  }
+  return names;
+}
+
 async function deletePermanently(page: Page, design: string): Promise<void> {
   await page.getByRole("button", { name: "All designs" }).click();
   await clickDesignAction(page, design, "Move to trash");
@@ -115,18 +150,4 @@ async function deletePermanently(page: Page, design: string): Promise<void> {
   await clickDesignAction(page, design, "Delete permanently");
   await page.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page.getByRole("button", { name: `More actions for ${design}` })).toHaveCount(0);
-}
-
-/** Deletes the database from a same-origin page that doesn't run the app. */
-async function deleteDatabase(page: Page): Promise<void> {
-  await page.goto("about:blank");
-  await page.goto("/plimsoll.svg");
-  await page.evaluate(
-    () =>
-      new Promise<void>((resolve, reject) => {
-        const deleteRequest = indexedDB.deleteDatabase("plimsoll");
-        deleteRequest.onsuccess = () => resolve();
-        deleteRequest.onerror = () => reject(deleteRequest.error);
-      }),
-  );
 }

@@ -119,7 +119,7 @@ export function storedSnapshots(page: Page): Promise<readonly StoredSnapshot[]> 
 }
 
 /** Reads an IndexedDB table without using app code. Runs in the page. */
-function readTable<Row>(table: string): Promise<readonly Row[]> {
+export function readTable<Row>(table: string): Promise<readonly Row[]> {
   return new Promise((resolve, reject) => {
     const openRequest = indexedDB.open("plimsoll");
     openRequest.onerror = () => reject(openRequest.error);
