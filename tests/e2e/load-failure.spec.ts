@@ -6,21 +6,19 @@ import { expect, test } from "./support/test.ts";
 test.use({ expectedFaults: /Failed to load resource/ });
 
 test("removes the notice and loads a missing icon when the connection returns", async ({ page, context }) => {
+  // The notice fetches the page to see whether the server responds.
+  await context.route("/", (route) => (route.request().isNavigationRequest() ? route.continue() : route.abort()));
+  await context.route("**/assets/icons-*.js", (route) => route.abort());
   await openTemplate(page, "Primary with read replicas");
   const notice = page.getByRole("region", { name: "Loading error" });
-  const logo = componentNode(page, "HAProxy").locator("image");
-  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
-  await componentNode(page, "Read balancer").dblclick();
-  await context.setOffline(true);
-  await page.getByRole("textbox", { name: "Name of Read balancer" }).fill("HAProxy");
-  await page.keyboard.press("Enter");
-  await expect(componentNode(page, "HAProxy")).toBeVisible();
+  const card = componentNode(page, "Read balancer");
   await expect(notice).toContainText("Can't reach the Plimsoll server");
-  await expect(logo).toHaveCount(0);
+  await expect(card).toBeVisible();
+  await expect(card.locator("image")).toHaveCount(0);
 
-  await context.setOffline(false);
+  await context.unrouteAll();
   await expect(notice).toBeHidden();
-  await expect(logo).toBeVisible();
+  await expect(card.locator("image")).toBeVisible();
 });
 
 test("keeps the editor usable if a file fails to load, and reloads without losing edits", async ({ page, context }) => {

@@ -1,9 +1,11 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
 import { answer, metricTile } from "./support/analysis-pane.ts";
 import { captureDownload, componentNode, loadSlider, openTemplate, runCommand, utilization } from "./support/editor.ts";
 import { pressButton } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
+
+const timedOut = "The analysis timed out after 30 seconds.";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
@@ -36,6 +38,14 @@ async function openAnalyzed(page: Page): Promise<void> {
 async function changeLoadWhileStalled(page: Page, key: string): Promise<void> {
   await stallAnalysis(page);
   await loadSlider(page).press(key);
+}
+
+/** Advances the clock until the message shows, because the page can still be about to send its request. */
+function expectTimeout(page: Page, message: Locator): Promise<void> {
+  return expect(async () => {
+    await page.clock.fastForward(30_000);
+    await expect(message).toContainText(timedOut, { timeout: 1000 });
+  }).toPass();
 }
 
 test("an export waits for the analysis of the load on screen", async ({ page }) => {
@@ -75,14 +85,12 @@ test("an export waits for the analysis of the load on screen", async ({ page }) 
 test("a timed-out analysis shows no old metrics, and has Retry", async ({ page }) => {
   await page.clock.install();
   await openAnalyzed(page);
-  const timedOut = "The analysis timed out after 30 seconds.";
   let link = "";
 
   await test.step("in the editor and in Share", async () => {
     await changeLoadWhileStalled(page, "PageUp");
     await expect(page.getByRole("progressbar", { name: "Computing" })).toBeVisible();
-    await page.clock.fastForward(30_000);
-    await expect(page.getByRole("alert")).toContainText(timedOut);
+    await expectTimeout(page, page.getByRole("alert"));
     await expect(componentNode(page, "Redirect API")).not.toHaveAccessibleName(/utilization|per second/);
     await expect(page.locator('[data-region="canvas"]')).not.toContainText(/54%|34,700/);
     await expect(answer(page)).toContainText("Not computed");
@@ -104,7 +112,7 @@ test("a timed-out analysis shows no old metrics, and has Retry", async ({ page }
     await stallAnalysis(page);
     await page.goto(link);
     await expect(page.getByText("Save a copy to keep this design.")).toBeVisible();
-    await page.clock.fastForward(30_000);
+    await expectTimeout(page, page.getByRole("alert"));
     await expect(page.getByRole("alert")).toHaveText(`${timedOut}Retry`);
     await resumeAnalysis(page);
     await page.getByRole("button", { name: "Retry" }).press("Enter");
@@ -115,8 +123,7 @@ test("a timed-out analysis shows no old metrics, and has Retry", async ({ page }
   await test.step("in the embed page", async () => {
     await stallAnalysis(page);
     await page.goto(link.replace("#/shared/", "embed.html#"));
-    await page.clock.fastForward(30_000);
-    await expect(page.getByRole("status")).toContainText(timedOut);
+    await expectTimeout(page, page.getByRole("status"));
     await resumeAnalysis(page);
     await pressButton(page, "Retry");
     await expect(page.getByRole("img")).toBeVisible();
