@@ -31,6 +31,7 @@ test.each([
   await expectText(await screen.findByRole("alert"), "The analysis failed: out of memory");
   expect(await find("region", "Answer")).toHaveTextContent("Not computed.");
   expect(tiles).not.toHaveTextContent(/req\/s|\d ms|\$/);
+  await find("button", /^Assumptions$/);
   expect(session.getState()).toMatchObject({ report: null, firstLimit: null, nodeMetrics: new Map() });
 
   setMode("works");

@@ -9,7 +9,7 @@ export function AnalysisFailureBanner(): ReactElement | null {
   const failure = useSession((state) => state.analysisFailure);
   if (failure === null) return null;
   return (
-    <Banner tone="over" isInline actions={<RetryButton onRetry={session.retryAnalysis} />}>
+    <Banner tone="over" actions={<RetryButton onRetry={session.retryAnalysis} />}>
       {failure}
     </Banner>
   );
