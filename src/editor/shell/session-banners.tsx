@@ -1,8 +1,8 @@
 import { X, Zap } from "lucide-react";
 import { describeEffect } from "#src/analysis/what-if/format-effect.ts";
 import type { SaveState } from "#src/editor/session/session.ts";
-import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
 import { downloadDesignFile } from "#src/editor/shared/download-design-file.ts";
+import { AnalysisFailureBanner } from "#src/editor/shared/failed-analysis/analysis-failure-banner.tsx";
 import { useIsSimulating } from "#src/editor/ui-store/playback.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";

@@ -8,7 +8,7 @@ import { nodeNames } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { BackgroundFailure } from "#src/editor/shared/background-failure.tsx";
+import { BackgroundFailure } from "#src/editor/shared/failed-analysis/background-failure.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { PaneSection } from "../pane-section.tsx";

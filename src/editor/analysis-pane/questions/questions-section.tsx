@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { Question } from "#src/analysis/assumptions/questions/question.ts";
 import { idsOf } from "#src/core/util/collections.ts";
-import { RetryButton } from "#src/editor/shared/retry-button.tsx";
+import { RetryButton } from "#src/editor/shared/failed-analysis/retry-button.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";

@@ -5,8 +5,8 @@ import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import { withDesignName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { AnalysisFailureBanner } from "#src/editor/shared/analysis-failure-banner.tsx";
 import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
+import { AnalysisFailureBanner } from "#src/editor/shared/failed-analysis/analysis-failure-banner.tsx";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import {
   useAction,

@@ -24,7 +24,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { KeepButton, keepEdit } from "../comparison/keep-as-proposal.tsx";
-import { RetryButton } from "../retry-button.tsx";
+import { RetryButton } from "../failed-analysis/retry-button.tsx";
 import { simulate } from "../simulate.ts";
 import { LeadFixes } from "./lead-fixes.tsx";
 import styles from "./risk-card.module.css";

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/analysis/what-if/optimization-experiment.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import { BackgroundFailure } from "#src/editor/shared/background-failure.tsx";
+import { BackgroundFailure } from "#src/editor/shared/failed-analysis/background-failure.tsx";
 import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { useDesign, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
