@@ -1,7 +1,7 @@
 import type { SessionState } from "./session.ts";
 
 /** "done" includes a design that has errors, or whose metrics an interview hides. It has no report then. */
-export type AnalysisStatus = "computing" | "failed" | "done";
+type AnalysisStatus = "computing" | "failed" | "done";
 
 /** True unless the report, or the list of errors, describes the design, load, and what-if effects on screen. */
 export function isReportOutdated(state: SessionState): boolean {
