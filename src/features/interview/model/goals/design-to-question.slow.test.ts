@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { drawOn } from "#tests/support/interview/confirm.ts";
@@ -38,7 +39,7 @@ test("facts and data come from the journeys, and the candidate's copy names no c
     "“Track order” must read records from “Checkout” and “Courier location”.",
   );
   // Nothing writes to this design's search index, and one of its databases has no replica.
-  expect(question.reference?.misses).toEqual(["no-loose-ends", "any-one-journey", "any-one-client-writes"]);
+  expect(question.reference?.misses).toEqual(["no-loose-ends", "any-one-journey", "any-one-checkout"]);
   expect(JSON.stringify(takeHomeCopy(question))).not.toMatch(/redis|postgres|kafka|"route"/i);
 });
 
@@ -54,4 +55,28 @@ test("an unnamed design asks for a system, and data that is only written must be
   );
   expect(asks).toBe("Design a system. It must support “Log”.");
   expect(data).toMatchObject([{ producedBy: ["log"], neededBy: [] }]);
+});
+
+test("a question has no notes, views, proposals, or former names, and its goals follow a renamed journey", () => {
+  const drawn = drawOn(emptyDesign("Shop"), "journey Falcon: writes 5/s { osprey app -> api -> postgres }");
+  const design: Design = {
+    ...drawn,
+    journeys: mapRecords(drawn.journeys, (journey) => ({ ...journey, name: "Checkout" })),
+    nodes: mapRecords(drawn.nodes, (node) => ({
+      ...node,
+      name: (node.name ?? "").replace("Osprey", "Mobile"),
+      reason: "Kestrel",
+    })),
+    annotations: new Map([["note", { id: "note", type: "note", text: "Heron", position: { x: 0, y: 0 } }]]),
+    scenarios: new Map([["scenario", { id: "scenario", name: "Plover", effects: [] }]]),
+    views: new Map([["view", { id: "view", name: "Egret", members: ["api"] }]]),
+    proposals: new Map([["proposal", { id: "proposal", name: "Condor", change: {} }]]),
+  };
+  const file = designToQuestion({ design, goals: [{ type: "survives", journey: "falcon" }] });
+  const text = file.ok ? file.value.text : expect.fail(file.problem);
+  expect(text).not.toMatch(/falcon|osprey|kestrel|heron|plover|egret|condor/i);
+  expect(JSON.parse(text).expects[0]).toMatchObject({
+    says: "“Checkout” has no single point of failure",
+    test: { journey: "checkout" },
+  });
 });

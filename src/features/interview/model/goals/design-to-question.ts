@@ -30,12 +30,12 @@ export function designToQuestion(
   },
   droppedIds: readonly string[] = [],
 ): Result<{ readonly text: string; readonly misses: readonly string[] }, string> {
-  const design = withExplicitRates(withoutImages(outgoingDesign(request.design)));
+  const design = toReference(request.design);
   const analyzed = analyzeForEvaluation(design, []);
   const reports = analyzed === null ? [] : connectedJourneys(analyzed);
   if (analyzed === null || reports.length === 0) return fail("A question needs a journey with a rate and a route.");
   const spec = { ...design, journeys: indexById(reports.flatMap(({ id }) => design.journeys.get(id) ?? [])) };
-  const base = goalsToQuestion(spec, request.goals);
+  const base = goalsToQuestion(spec, withReferenceIds(request.goals, request.design, design));
   const names = (ids: readonly string[]): string => joinWithAnd(ids.map((id) => journeyPhrase(design, id)));
   const hourly = (rate: number): string => `${formatCount(rate * 3600)} requests`;
   const load = reports.map(({ id, offeredPerSecond }) => `${hourly(offeredPerSecond)} for ${names([id])}`);
@@ -85,6 +85,22 @@ export function designToQuestion(
   const read = readQuestion(text);
   if (!read.ok) return fail(`The design exceeds a question's limits: ${read.problem[0]?.message}`);
   return succeed({ text, misses: unique(missed.map(({ result }) => `${result.found}.`)) });
+}
+
+/** Returns what a review shows of a reference: its components and traffic. */
+function toReference(stored: Design): Design {
+  const shared = outgoingDesign(stored, { type: "link" });
+  return withExplicitRates(withoutImages({ ...shared, annotations: new Map(), scenarios: new Map() }));
+}
+
+/** A renamed journey has a new ID in the reference, but the same position. A deleted one loses its goals. */
+function withReferenceIds(goals: readonly Goal[], stored: Design, reference: Design): readonly Goal[] {
+  const [storedIds, referenceIds] = [[...stored.journeys.keys()], [...reference.journeys.keys()]];
+  return goals.flatMap((goal): readonly Goal[] => {
+    if (!("journey" in goal)) return [goal];
+    const journey = referenceIds[storedIds.indexOf(goal.journey)];
+    return journey === undefined ? [] : [{ ...goal, journey }];
+  });
 }
 
 function journeysAt(
