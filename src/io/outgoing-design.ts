@@ -15,7 +15,7 @@ import { withoutHiddenCopies } from "./outgoing/without-hidden-copies.ts";
 import { withoutNotes } from "./outgoing/without-notes.ts";
 import { withoutSources } from "./outgoing/without-sources.ts";
 
-/** What a link has only on request. With a view, "views" also adds what that view hides. */
+/** The contents that a link has only on request. With a view, "views" also adds what that view hides. */
 export const linkExtras = ["proposals", "views", "notes"] as const;
 
 export type LinkExtra = (typeof linkExtras)[number];

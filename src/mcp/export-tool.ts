@@ -9,14 +9,14 @@ import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { checkExportable, pathWithin, writeWithBackup } from "./file-access.ts";
 import { maxResponseChars, type ToolArguments, type ToolContext, type ToolResponse } from "./tool.ts";
 
-/** The formats that each argument can limit to a part of the design. */
+/** The formats that each argument can limit. */
 const limitedFormats = {
   journey: sequenceExtensions,
   view: [".svg", ".png", ".drawio", ".link"],
   focus: [".svg", ".png"],
 } as const;
 
-/** Another format would have the whole design, although the caller asked for a part. */
+/** Another format would have the whole design, although the caller asked for less. */
 function checkLimits(args: ToolArguments, extension: string): void {
   for (const name of ["journey", "view", "focus"] as const) {
     const extensions: readonly string[] = limitedFormats[name];

@@ -17,7 +17,7 @@ const noDesign = emptyDesign();
 
 /**
  * An ID is made from a record's first name, and doesn't change in a rename. So this keeps an ID only if the record still
- * shows all of its words, and otherwise makes one from the current name.
+ * shows every word in it, and otherwise makes one from the current name.
  * @param known the IDs of the current design, if `design` is a proposal's
  */
 export function outgoingIds(design: Design, known: OutgoingIds = new Map()): OutgoingIds {
@@ -91,7 +91,7 @@ function describeRecords(design: Design): readonly Described[] {
   ];
 }
 
-function wordsOf(text: string): readonly string[] {
+function tokenize(text: string): readonly string[] {
   const unaccented = text.normalize("NFD").replace(/\p{M}/gu, "");
   return unaccented.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 }
@@ -100,11 +100,11 @@ function wordsOf(text: string): readonly string[] {
 const counter = /-\d{1,3}$/;
 
 function isShownBy(id: string, texts: readonly (string | undefined)[]): boolean {
-  const shown = texts.flatMap((text = "") => wordsOf(text));
-  return wordsOf(id.replace(counter, "")).every((word) => shown.includes(word));
+  const shown = texts.flatMap((text = "") => tokenize(text));
+  return tokenize(id.replace(counter, "")).every((word) => shown.includes(word));
 }
 
 function slugOf(texts: readonly (string | undefined)[]): string {
-  const slugs = texts.map((text = "") => toIdSlug(wordsOf(text).join(" ")));
+  const slugs = texts.map((text = "") => toIdSlug(tokenize(text).join(" ")));
   return slugs.find((slug) => slug !== toIdSlug("")) ?? "";
 }

@@ -34,7 +34,7 @@ type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "log
 export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
   new Map([...nodes.keys()].map((id, index) => [id, `part-${index}`]));
 
-/** Renders the diagram within this height in points, or else on a page of its own. It carries `designFile`. */
+/** Renders the diagram within this height in points, or else on a page of its own. It embeds `designFile`. */
 export function buildPageDiagram(context: ReportContext, height: number): ReportDiagram {
   const { designFile } = context;
   const printer = pagePrinterOf(context);
