@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { renameGeneratedViews } from "#src/analysis/appearance/views/rename-generated-views.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { clearReplacedRates } from "#src/analysis/editing/journeys/clear-unread.ts";
 import { deriveCalls } from "#src/analysis/editing/journeys/derive-calls.ts";
@@ -8,7 +9,6 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { removeOutdatedTitles } from "#src/core/design/commands/remove-outdated-titles.ts";
-import { renameGeneratedViews } from "#src/core/design/commands/rename-generated-views.ts";
 import { reparentItem } from "#src/core/design/commands/reparent-item.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Journey, Table } from "#src/core/design/document.ts";

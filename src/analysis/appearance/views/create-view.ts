@@ -4,10 +4,10 @@ import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyLabel, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
 import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
-import { callersPrefix, viewNameFor } from "#src/core/design/views/generated-name.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { callersPrefix, viewNameFor } from "./generated-name.ts";
 import { diagramOf, withDiagramLayout } from "./view-diagram.ts";
 import { shownNodeIds, withNeighbors } from "./view-members.ts";
 

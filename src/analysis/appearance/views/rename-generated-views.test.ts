@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import type { View } from "#src/core/design/views/view.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
-import type { Design } from "../document.ts";
-import { emptyDesign } from "../empty-design.ts";
-import type { View } from "../views/view.ts";
-import { renameNode } from "./node-commands.ts";
-import { removeItems } from "./remove-items.ts";
 import { renameGeneratedViews } from "./rename-generated-views.ts";
 
 const members = ["a", "b", "c"];

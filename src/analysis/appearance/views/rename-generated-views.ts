@@ -1,12 +1,12 @@
-import type { RecordChange } from "../change.ts";
-import type { Design } from "../document.ts";
-import { toIdSlug } from "../ids.ts";
-import { limits } from "../limits.ts";
-import { journeyLabel, namesIn, nodeNames, recordName, unusedName } from "../names.ts";
-import type { Proposal } from "../proposals/proposal.ts";
-import { parseViewName, viewNameFor } from "../views/generated-name.ts";
-import type { View } from "../views/view.ts";
-import { mapRecords } from "./command-result.ts";
+import type { RecordChange } from "#src/core/design/change.ts";
+import { mapRecords } from "#src/core/design/commands/command-result.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { toIdSlug } from "#src/core/design/ids.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { journeyLabel, namesIn, nodeNames, recordName, unusedName } from "#src/core/design/names.ts";
+import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import type { View } from "#src/core/design/views/view.ts";
+import { parseViewName, viewNameFor } from "./generated-name.ts";
 
 /** Makes a view's generated name follow its components or its journey, so that it doesn't keep a former name. */
 export function renameGeneratedViews(before: Design, after: Design): Design {
