@@ -4,6 +4,7 @@ import { asIfFixedNote } from "#src/analysis/metrics/text/outcome-text.ts";
 import type { DrillContext } from "#src/analysis/what-if/drill/outage-facts.ts";
 import type { WhatIf } from "#src/analysis/what-if/what-if.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
+import { BackgroundFailure } from "#src/editor/shared/failed-analysis/background-failure.tsx";
 import { useWhatIf } from "#src/editor/shared/use-what-if.ts";
 import { type DrillView, showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useDesign, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -66,7 +67,7 @@ export function DrillDialog({ view }: { readonly view: DrillView }) {
 function AnalysisProgress() {
   const running = useSession((state) => state.whatIf.progress);
   const failure = useSession((state) => state.whatIf.failure);
-  if (failure !== null) return <p className={styles["note"]}>{failure}</p>;
+  if (failure !== null) return <BackgroundFailure type="whatIf" title="Couldn't analyze failures" />;
   const total = running?.total ?? null;
   return (
     <div className={styles["waiting"]}>
