@@ -25,7 +25,7 @@ function inspectPng(page: Page, base64: string) {
   }, base64);
 }
 
-test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and reopens as the design", async ({
+test("PNG export offers sizes, themes, backgrounds, a title, and a legend", async ({
   page,
 }) => {
   const exporterRequests: string[] = [];

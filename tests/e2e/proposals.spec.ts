@@ -70,6 +70,8 @@ test("two proposals can be compared at 5× load, presented, exported, and one ac
 
   await test.step("the slides end with each proposal, and then the comparison", async () => {
     await press(page, "Share");
+    await page.getByRole("tab", { name: /^Report/ }).click();
+    await page.getByRole("switch", { name: /^Include (other )?proposals/ }).click();
     await expect(page.getByText("Includes More shards and DynamoDB.")).toBeVisible();
     await press(page, "Present");
     const slide = page.getByRole("region", { name: "Slide" });
