@@ -7,7 +7,8 @@ import { usedImageIds } from "#src/core/design/images.ts";
 import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
-import { type StoredText, textField } from "#src/core/design/text/stored-text.ts";
+import { textField } from "#src/core/design/text/stored-text.ts";
+import type { Wording } from "#src/core/design/text/wording.ts";
 import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { cropToView, withFixedMembers } from "./outgoing/crop-to-view.ts";
 import { outgoingIds, withOutgoingIds } from "./outgoing/outgoing-ids.ts";
@@ -29,7 +30,7 @@ interface Choices {
 /** A design file or a room. `wording` comes from `currentWording`, because the stored text can be outdated. */
 interface FileDestination {
   readonly type: "file";
-  readonly wording?: StoredText | undefined;
+  readonly wording?: Wording | undefined;
 }
 
 /** The design that the author asked to embed in an image, a report, or a drawing. It has all views and notes. */
@@ -53,11 +54,17 @@ type Destination = FileDestination | SharedDestination;
  */
 export function outgoingDesign(stored: Design, destination: Destination = { type: "file" }): Design {
   if (destination.type !== "file") return withSharedIds(sharedContents(stored, destination));
-  return { ...mapAlternatives(stored, withoutHiddenCopies), ...textField(destination.wording) };
+  const { wording } = destination;
+  const design = mapAlternatives(stored, withoutHiddenCopies);
+  const proposals = mapRecords(design.proposals, (proposal, id) => ({
+    ...proposal,
+    ...definedFields({ wording: wording?.proposals?.get(id)?.wording }),
+  }));
+  return { ...design, ...textField(wording?.text), proposals };
 }
 
 /** Returns the text of a design file, which has everything. */
-export function printOutgoingDesign(stored: Design, wording?: StoredText): string {
+export function printOutgoingDesign(stored: Design, wording?: Wording): string {
   return printDesignFile(outgoingDesign(stored, { type: "file", wording }));
 }
 

@@ -97,7 +97,7 @@ function wordFor(path: string): string {
 /** Adds the copies that the editor makes: the text with comments, the rows of tables, and an accepted risk. */
 function withCopies(design: Design): Design {
   const name = design.nodes.get("billing")?.name ?? "";
-  const wording = currentWording({ ...design, text: { lines: [] } });
+  const wording = currentWording({ ...design, text: { lines: [] } }).text ?? {};
   const lines = (wording.lines ?? []).flatMap((line) => {
     if (!line.includes(`-> ${name}`)) return line;
     return [`# ${wordFor("nodes.3.leadingComment")}`, `${line} # ${wordFor("nodes.3.trailingComment")}`];
@@ -109,14 +109,15 @@ function withCopies(design: Design): Design {
 
 /**
  * The app writes a proposal's other fields. The one that stays changes every deletable record, so it has copies of them,
- * and it has a typed comment.
+ * and it has typed comments.
  */
 function withProposals(design: Design): Design {
   const touch = <Item extends object>(table: Table<Item>, fields: Partial<Item>): Table<Item> =>
     mapValues(table, (item) => ({ ...item, ...fields }));
+  const billingLine = `${design.nodes.get("billing")?.name} # ${wordFor("nodes.3.commentInProposal")}`;
   const proposed: Design = {
     ...design,
-    text: { ...design.text, lines: [...(design.text?.lines ?? []), `# ${typedInProposal}`] },
+    text: { ...design.text, lines: [...(design.text?.lines ?? []), "", billingLine, `# ${typedInProposal}`] },
     journeys: touch(design.journeys, { availabilityTarget: 0.9 }),
     nodes: touch(design.nodes, { monthlyCost: 5 }),
     edges: touch(design.edges, { color: "red" }),
@@ -207,12 +208,12 @@ test("the design file has no word of any deleted owners, in any order of deletin
   );
 });
 
-test("a shared proposal has no typed text, and only counts the changes to deleted items", () => {
+test("a design file has a proposal's typed text, and only counts the changes to deleted items", () => {
   const stored = applyCommand(deleteAll(owners), updateProposal, { id: "kept" });
   expect(printDesignFile(stored)).toContain(typedInProposal);
   expect(pathsIn(stored.proposals.get("kept")?.skipped?.join())).toContain("nodes.3.name");
   const printed = printOutgoingDesign(stored, currentWording(stored));
-  expect(printed).not.toContain(typedInProposal);
+  expect(printed).toContain(typedInProposal);
   expect(ownedBy(owners, pathsIn(printed))).toEqual([]);
   expect(JSON.parse(printed).proposals).toMatchObject([
     { skippedCount: stored.proposals.get("kept")?.skipped?.length },

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
@@ -14,8 +14,8 @@ async function call<Value>(name: keyof TextEngine | "currentWording", request: u
 }
 
 /** Starts the worker only for a design that was typed. */
-export async function currentWording(design: Design): Promise<StoredText> {
-  return design.text === undefined ? {} : call("currentWording", { ...design, images: new Map() });
+export async function currentWording(design: Design): Promise<Wording> {
+  return hasWording(design) ? call("currentWording", { ...design, images: new Map() }) : {};
 }
 
 export const textEngine: TextEngine = {

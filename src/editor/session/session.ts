@@ -8,7 +8,7 @@ import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/co
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { ProposalRemovals, RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
-import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import type { Wording } from "#src/core/design/text/wording.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
@@ -213,7 +213,7 @@ export interface Session {
   getStored(): Design;
   getDiagram(): Design;
   /** Gets the wording for `outgoingDesign` from a worker. Rejects if the worker stops. */
-  readonly currentWording: (design: Design) => Promise<StoredText>;
+  readonly currentWording: (design: Design) => Promise<Wording>;
   /** Opens a view, which doesn't have to be saved, or else the main diagram. */
   openView(view?: View): void;
   /** Opens a proposal, or else the current design. */

@@ -13,6 +13,7 @@ import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { typedNodesSlice } from "#src/editor/shared/refit-diagram.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { splitText } from "#src/io/live-text/proposals/split-text.ts";
 import type { TextEditOptions, TextView } from "#src/io/live-text/text-view.ts";
 import { rebase } from "./run-base.ts";
 import { splitReplacedLines } from "./split-replaced-lines.ts";
@@ -198,10 +199,10 @@ export function createTextSync({ session, engine, editor }: TextSyncOptions): Te
     const text = batch.changes.apply(settled);
     const typed = current.revert.map(batch.changes).apply(text).toString();
     const { design: edited, view } = await engine.editText(current.base, typed, current.options);
+    const lines = (edited.text?.lines ?? []).join("\n");
+    const visibleLines = proposalId === null ? lines : splitText(lines).rest;
     // If nothing could be applied, the design still has its old lines, which might be outdated.
-    const wording = sameJson(edited.text, current.base.text)
-      ? (await engine.showText(edited)).text
-      : (edited.text?.lines ?? []).join("\n");
+    const wording = sameJson(edited.text, current.base.text) ? (await engine.showText(edited)).text : visibleLines;
     if (editor.composing || shown !== design || isDeleted()) return;
     isApplying = true;
     const wasEmpty = canvasItemCount(design) === 0;

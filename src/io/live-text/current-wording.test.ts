@@ -16,7 +16,7 @@ import { editText } from "./live-text.ts";
 
 const start = "# Shop\nusers 10/s -> shop # front door";
 const type = (text: string): Design => editText(emptyDesign(), text).design;
-const textOf = (design: Design): string | undefined => currentWording(design).lines?.join("\n");
+const textOf = (design: Design): string | undefined => currentWording(design).text?.lines?.join("\n");
 const fileOf = (design: Design): string => printOutgoingDesign(design, currentWording(design));
 
 function remove(design: Design, id: string): Design {

@@ -389,7 +389,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "proposals.change":
     'Changes by table, such as { "nodes": { "records": [{ "id", "before", "after" }] } }. An added record has no `before`, and a removed one has no `after`. `requirements` and `prices` each have one `before` and `after`.',
   "proposals.basis": "Checksum of the design that the change was made for. If it differs, guesses are updated.",
-  "proposals.wording": "Lines of text syntax that were typed in the proposal. Never exported.",
+  "proposals.wording": "Lines of text syntax that were typed while the proposal was open.",
   "proposals.skipped": "Descriptions of changes that no longer apply. Never exported.",
   "proposals.skippedCount": "Number of changes that no longer applied when the design was exported.",
 };

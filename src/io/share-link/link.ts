@@ -7,7 +7,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { loadRange } from "#src/core/design/limits.ts";
-import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import type { Wording } from "#src/core/design/text/wording.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -51,7 +51,7 @@ function suffixFor(noun: string, table: Table<unknown>, id = ""): string {
 }
 
 /** Returns a payload that has all of a design file, for opening that file in its owner's editor. */
-export function packDesignFile(stored: Design, wording?: StoredText): string {
+export function packDesignFile(stored: Design, wording?: Wording): string {
   return encodeDesign(outgoingDesign(stored, { type: "file", wording }));
 }
 

@@ -59,7 +59,7 @@ function proposalBlock(owner: string): readonly string[] {
     `  ${comment(owner)}`,
     `  ${node("gateway")} -> ${node(owner)} (service)`,
     // A proposal stores a copy of each item that it changes.
-    `  ${node("billing")} x3`,
+    `  ${node("billing")} x3 ${comment("billing")}`,
     `  ${node("api")} x4`,
     "}",
   ];

@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
 import { missingWordingMessage } from "#src/editor/shared/download-design-file.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { onResolved } from "#src/editor/widgets/schedule.ts";
 
 interface WordingState {
-  readonly wording?: StoredText;
+  readonly wording?: Wording;
   readonly isPending?: boolean;
   readonly problem?: string;
 }
@@ -22,5 +22,5 @@ export function useWording(design: Design): WordingState {
     );
     return onResolved(request, setResult);
   }, [session, design]);
-  return result?.design === design ? result : { isPending: design.text !== undefined };
+  return result?.design === design ? result : { isPending: hasWording(design) };
 }

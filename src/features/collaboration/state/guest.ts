@@ -5,7 +5,6 @@ import { mainProblemOf } from "#src/core/design/file/newer-release.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { guestIdSuffix } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { textField } from "#src/core/design/text/stored-text.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import type { RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -139,12 +138,12 @@ export function startGuest(options: GuestOptions): Guest {
   /** Sends the unsent edits as one change, without anything that they added and then deleted or replaced. */
   async function sendOutcome(): Promise<void> {
     const drawn = session.getStored();
-    const wording = await session.currentWording(drawn).catch(() => confirmed?.design.text);
+    const wording = await session.currentWording(drawn).catch(() => confirmed?.design);
     if (isClosed || confirmed === null || !getState().isInSync || unsentEdits().length === 0) return;
     if (drawn !== session.getStored()) return sendOutcome();
     const known = withEdits(confirmed.design, sentEdits());
     notifyConflicts(known);
-    const change = diffDesigns(known, { ...outgoingDesign(drawn), ...textField(wording) });
+    const change = diffDesigns(known, outgoingDesign(drawn, { type: "file", wording }));
     replaceUnsent(isEmpty(change) ? [] : [{ change, isUndo: false }]);
     persistPending();
     sendUnsent(confirmed.hostId);

@@ -119,3 +119,22 @@ test("a guest who joins while a deletion waits for the wording doesn't get what 
   expect(JSON.stringify(received)).toContain("Store");
   expect(JSON.stringify(received)).not.toMatch(/falcon|secret/i);
 });
+
+test("the comments of a proposal reach every member, except those about a deleted component", async () => {
+  const { room, host, settle, join } = openRoom();
+  type(host, `${text}\n\nproposal "Plan" {\n  falcon x3 # secret\n  shop -> redis # sessions\n}`);
+  host.run("Delete", removeItems, { ids: ["falcon"] });
+  const guest = await join("guest");
+  expect(textOf(guest)).toContain("# sessions");
+  for (const session of [host, guest]) session.openProposal("plan");
+  for (const [author, comment] of [
+    [host, "# from Ada"],
+    [guest, "# from Ben"],
+  ] as const) {
+    const typed = `${textOf(author)}\n\n${comment}`;
+    author.run("Type", (design) => succeed(editText(design, typed, { isProposal: true }).design), null);
+    await settle();
+    expect([host, guest].map(textOf)).toEqual([typed, typed]);
+  }
+  expect(room.sent.join()).not.toMatch(/secret/i);
+});

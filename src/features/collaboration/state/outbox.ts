@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { StoredText } from "#src/core/design/text/stored-text.ts";
+import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";
 
@@ -17,11 +18,14 @@ interface Outbox {
   close(): void;
 }
 
+const patchesOf = (design: Design | undefined): readonly unknown[] =>
+  [...(design?.proposals.values() ?? [])].flatMap(({ id, wording }) => (wording ? { id, wording } : []));
+
 /** Prepares the host's designs for the guests, in order. A task waits only if a worker must update the wording. */
 export function createOutbox(currentWording: Session["currentWording"]): Outbox {
   const tasks: OutboxTask[] = [];
-  let source: StoredText | undefined;
-  let wording: StoredText = {};
+  let source: Design | undefined;
+  let wording: Wording = {};
   let isRunning = false;
 
   async function run(): Promise<void> {
@@ -29,13 +33,17 @@ export function createOutbox(currentWording: Session["currentWording"]): Outbox 
     try {
       for (let task = tasks[0]; task !== undefined; task = tasks[0]) {
         const { design, refreshesWording } = task;
-        if (design.text === undefined) {
+        if (!hasWording(design)) {
           wording = {};
-        } else if (refreshesWording || design.text !== source) {
+        } else if (
+          refreshesWording ||
+          design.text !== source?.text ||
+          !sameJson(patchesOf(design), patchesOf(source))
+        ) {
           // If the worker fails, the guests still get the records.
           wording = await currentWording(design).catch(() => ({}));
         }
-        source = design.text;
+        source = design;
         tasks.shift()?.send(outgoingDesign(design, { type: "file", wording }));
       }
     } finally {
@@ -48,7 +56,8 @@ export function createOutbox(currentWording: Session["currentWording"]): Outbox 
       tasks.push(task);
       if (!isRunning) void run();
     },
-    withSharedWording: (design) => (design.text === source && wording.lines ? { ...design, text: wording } : design),
+    withSharedWording: (design) =>
+      design.text === source?.text && wording.text ? { ...design, text: wording.text } : design,
     close() {
       tasks.length = 0;
     },

@@ -71,12 +71,12 @@ describe("the text of a design with proposals", () => {
     expect(edit(block, "").design.proposals.size).toBe(0);
     const rest = "users 1k/s -> shop x2 -> pg\n\nshop -> ledger";
     expect(showText({ ...styled, proposals: new Map() }).text).toBe(rest);
-    expect(currentWording(styled).lines?.join("\n")).toBe(rest);
+    expect(currentWording({ ...styled, proposals: new Map() }).text?.lines?.join("\n")).toBe(rest);
   });
 
   it("follows a rename in the current design's lines", () => {
     const { design, view } = edit("-> shop", "-> store");
-    expect(view.text).toContain("# Hot keys\n  Ledger x3\n  Store -> Redis");
+    expect(view.text).toContain("Ledger x3\n  # Hot keys\n  Store -> Redis");
     expect(design.text?.lines?.join("\n")).toBe(view.text);
   });
 

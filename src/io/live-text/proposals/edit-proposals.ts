@@ -18,7 +18,7 @@ import { restoredNote } from "../restore-items.ts";
 import type { TextEdit, TextEditOptions } from "../text-view.ts";
 import { restoreLines } from "./restore-lines.ts";
 import { restoreProposal } from "./restore-proposal.ts";
-import { hasName, updatePiece } from "./show-proposals.ts";
+import { hasName, storedTextOf, updatePiece } from "./show-proposals.ts";
 import { blockOf, joinText, joinView, type Piece, type SplitText, splitText, withRest } from "./split-text.ts";
 
 interface BlockEdit extends Pick<TextEditOptions, "isLiteral" | "isProposal" | "removed"> {
@@ -53,7 +53,7 @@ export function editProposals(edit: BlockEdit): TextEdit {
     const old = earlier[index];
     const proposal = proposalOf(old);
     if (proposal && old?.source === piece.source && !readsAll) {
-      const updated = isOutdated(piece, proposal, base, edited) ? updatePiece(design, proposal, piece) : piece;
+      const updated = isOutdated(piece, proposal, base, edited) ? updatePiece(design, proposal, piece, base) : piece;
       storedPieces.push(updated);
       return updated;
     }
@@ -69,11 +69,14 @@ export function editProposals(edit: BlockEdit): TextEdit {
     if (old && !isLiteral) storedPieces.push({ ...piece, source: old.source });
     return { ...piece, problems: [{ at: applied.problem.at, text: formatTextError(applied.problem) }] };
   });
-  const text = joinText(withRest({ ...typed, pieces: storedPieces }, current.storedText));
+  // An open proposal hides the blocks. If its wording removed them, it would show the lines that they gain later.
+  const blocks = isProposal ? splitText(storedTextOf(base)) : { ...typed, pieces: storedPieces };
+  const text = joinText(withRest(blocks, current.storedText));
   const view = joinView(current.view, withRest({ ...typed, pieces }, current.view.text).pieces);
   const worded = text === "" ? omit(design, "text") : { ...design, text: { ...design.text, lines: text.split("\n") } };
   const { text: _wording, ...change } = diffDesigns(base, worded);
-  return { design: text === shownText && isEmpty(change) ? base : worded, view };
+  const visibleText = isProposal ? current.storedText : text;
+  return { design: visibleText === shownText && isEmpty(change) ? base : worded, view };
 }
 
 /** Returns the shown block that each typed block replaces. One with a new name replaces one whose name is gone. */

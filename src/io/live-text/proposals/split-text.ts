@@ -60,7 +60,9 @@ export function withRest({ rest: old, pieces }: SplitText, rest: string): SplitT
     const line = old.slice(0, piece.anchor).split("\n").length - 1;
     const end = rest.trimEnd().length;
     const anchor = piece.anchor >= oldEnd ? end : piece.anchor && Math.min(end, lineEnds[line] ?? end);
-    const needsBreak = anchor > 0 && !piece.lead.includes("\n");
+    // A comment directly above a block would become a part of it.
+    const isBelowComment = isComment(rest.slice(0, anchor).split("\n").slice(1).at(-1) ?? "");
+    const needsBreak = anchor > 0 && !(isBelowComment ? /\n\s*\n/ : /\n/).test(piece.lead);
     return { ...piece, anchor, lead: needsBreak ? `\n\n${piece.lead.trimStart()}` : piece.lead };
   });
   const last = moved.findLast(({ anchor }) => anchor === 0);

@@ -31,7 +31,7 @@ export function writeDesignText(stored: Design, { isBrief = false } = {}): strin
 }
 
 interface BlockOptions {
-  readonly comments: readonly string[];
+  readonly comments?: readonly string[];
   /** If true, the block can give other guesses than the proposal has. */
   readonly isBrief?: boolean;
 }
@@ -40,7 +40,7 @@ export function writeProposal(
   current: Design,
   proposed: Design,
   { name, note }: Pick<Proposal, "name" | "note">,
-  { comments, isBrief = false }: BlockOptions,
+  { comments = [], isBrief = false }: BlockOptions = {},
 ): string {
   const noteLines = note === undefined ? [] : [`note ${writeJson(note)}`];
   return toBlock(name, [...comments, ...noteLines, ...writeBody(current, proposed, isBrief)]);

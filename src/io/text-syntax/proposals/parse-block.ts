@@ -19,7 +19,9 @@ export interface BlockStep {
 interface ParsedBlock {
   readonly note: string | undefined;
   readonly steps: readonly BlockStep[];
-  readonly comments: readonly string[];
+  readonly comments: readonly { readonly text: string; readonly at: TextRange }[];
+  /** The source with spaces in place of its header and comments. */
+  readonly code: string;
   readonly keywords: readonly TextRange[];
 }
 
@@ -34,7 +36,7 @@ export function parseBlock({ source, bodyStart }: ProposalBlock): ParsedBlock {
   const body = blankOut(source.slice(0, -1), [{ at: { from: 0, to: bodyStart } }]);
   const tokens = [...`${body}\n`.matchAll(bodyToken)];
   const comments = tokens.flatMap(({ 1: text, index }) =>
-    text === undefined ? [] : { text, at: { from: index, to: index + text.length } },
+    text === undefined ? [] : { text: text.trimEnd(), at: { from: index, to: index + text.length } },
   );
   const code = blankOut(body, comments);
   const notes: string[] = [];
@@ -54,7 +56,8 @@ export function parseBlock({ source, bodyStart }: ProposalBlock): ParsedBlock {
   return {
     note: notes.length === 0 ? undefined : notes.join("\n"),
     steps: ranges.map((step) => ({ ...step, text: code.slice(step.at.from, step.at.to) })),
-    comments: comments.map(({ text }) => text.trimEnd()),
+    comments,
+    code,
     keywords,
   };
 }
