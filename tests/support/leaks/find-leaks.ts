@@ -149,7 +149,9 @@ export async function findDesignFileLeaks(edited: EditedDesign, { bytes, fileNam
   const ids = new Set([...tables.flatMap((table) => [...table.keys()]), ...proposedIds]);
   const removeId = (token: string): string => (ids.has(token) ? "" : token);
   // An imported item's key in its source is an ID too, because a later import finds the item by it.
-  const withoutKeys = bytes.toString().replace(/(?<=compose\.yaml#)[^"]+/g, (key) => key.replace(/\w+/g, removeId));
+  const withoutKeys = bytes
+    .toString()
+    .replace(/(?<=compose\.yaml#|"services\.)[^"]+/g, (key) => key.replace(/\w+/g, removeId));
   const withoutIds = withoutKeys.replace(/(?<=["@]|id: )[\w-]+/g, removeId);
   const decoded = await decodeBytes(Buffer.from(withoutIds));
   if (markersIn(decoded).size === 0) throw new Error("The design file has no word");
