@@ -50,9 +50,9 @@ test("a trashed design opens with Restore, and can't be edited until then", asyn
     await expect(page.getByRole("region", { name: "Version history", exact: true })).toHaveCount(0);
   });
 
+  const text = page.locator("[data-text-editor] .cm-content");
   await test.step("the text pane", async () => {
     await page.keyboard.press("Control+e");
-    const text = page.locator("[data-text-editor] .cm-content");
     await text.click();
     await page.keyboard.type("zebra");
     await expect(text).toContainText("Link cache");
@@ -63,6 +63,7 @@ test("a trashed design opens with Restore, and can't be edited until then", asyn
   await test.step("Restore", async () => {
     await restoreButton(page).press("Enter");
     await expect(restoreButton(page)).toHaveCount(0);
+    await expect(text).toContainText("Link cache");
     await renameDesign(page, "Restored");
     await expect.poll(() => storedDesigns(page)).toMatchObject([{ name: "Restored", trashedAtMs: null }]);
   });
