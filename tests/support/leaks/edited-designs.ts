@@ -111,6 +111,6 @@ export const editedDesign: EditedDesign = applyEdits("every rename", edits);
 /** Returns designs after seeded subsets of the edits, in random order. */
 export async function randomlyEditedDesigns(count: number): Promise<readonly EditedDesign[]> {
   const subsets = fc.shuffledSubarray([...edits, ...lastItemDeletions], { minLength: 8 });
-  const samples = await fc.sample(subsets, { seed: 1, numRuns: count });
+  const samples = await fc.sample(subsets, { numRuns: count });
   return samples.map((chosen, index) => applyEdits(`random edits ${index + 1}`, chosen));
 }
