@@ -25,9 +25,7 @@ function inspectPng(page: Page, base64: string) {
   }, base64);
 }
 
-test("PNG export offers sizes, themes, backgrounds, a title, and a legend", async ({
-  page,
-}) => {
+test("PNG export offers sizes, themes, backgrounds, a title, and a legend", async ({ page }) => {
   const exporterRequests: string[] = [];
   page.on("request", (request) => {
     if (request.url().includes("export-files")) exporterRequests.push(request.url());

@@ -6,7 +6,7 @@ const base64Run = /[A-Za-z\d+/]{40,}={0,2}/g;
 const pdfStream = /stream\r?\n(.*?)endstream/gs;
 const pdfHexString = /<([\dA-Fa-f]{14,})>/g;
 
-export const isPng = (bytes: Buffer): boolean => bytes.toString("latin1", 1, 4) === "PNG";
+const isPng = (bytes: Buffer): boolean => bytes.toString("latin1", 1, 4) === "PNG";
 export const isPdf = (bytes: Buffer): boolean => bytes.toString("latin1", 0, 4) === "%PDF";
 
 /** Returns nothing if the bytes aren't zlib data. */
