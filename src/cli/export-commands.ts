@@ -5,6 +5,7 @@ import { defaultPort, isPort } from "#src/server/startup.mjs";
 import { importedInput } from "./import-options.ts";
 import {
   createNumberParser,
+  embedDesignOption,
   fontOption,
   loadOption,
   paperOption,
@@ -12,9 +13,6 @@ import {
   proposalOption,
 } from "./option-values.ts";
 import { print } from "./standard-streams.ts";
-
-const embedDesignOption = (): Option =>
-  new Option("--embed-design", "embed the design, with what a view hides, so that Plimsoll can open the output");
 
 /** Adds the export and integration commands. Each one is imported lazily to keep startup fast. */
 export function addExportCommands(root: Command): void {

@@ -46,3 +46,6 @@ export const fontOption = () =>
   new Option("--font <file>", "fallback font for characters that Inter and DejaVu Sans lack (repeatable)").argParser(
     collect,
   );
+
+export const embedDesignOption = (): Option =>
+  new Option("--embed-design", "embed the design, with what a view hides, so that Plimsoll can open the output");

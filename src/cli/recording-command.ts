@@ -196,6 +196,7 @@ interface ReportOptions extends DocumentOptions {
   readonly out: string;
   readonly question?: string;
   readonly withPrivate?: boolean;
+  readonly embedDesign?: boolean;
 }
 
 export async function writeInterviewReport(file: string, options: ReportOptions): Promise<void> {
@@ -207,5 +208,6 @@ export async function writeInterviewReport(file: string, options: ReportOptions)
   // A custom question can lack a reference, or name a template that this release doesn't have.
   const reference = await loadReferenceDesign(recording.question).catch(() => null);
   const comparison = reference && compareWithReference({ recording, analysis, reference });
-  await writeDocument(options.out, buildInterviewReport({ recording, analysis, comparison, logos: allLogos }), options);
+  const request = { recording, analysis, comparison, logos: allLogos, embedDesign: options.embedDesign };
+  await writeDocument(options.out, buildInterviewReport(request), options);
 }
