@@ -13,13 +13,15 @@ export interface Difference {
 
 /** Compares two designs as they're stored, so it covers every field. An empty result means that they're identical. */
 export function findDifferences(before: Design, after: Design): readonly Difference[] {
-  const [earlier, later] = [designToValue(before), designToValue(after)];
+  const earlier = designToValue(before);
+  const later = designToValue(after);
   return findChangedKeys(earlier, later).flatMap((key) => compareValues(key, earlier[key], later[key]));
 }
 
 function compareValues(key: string, before?: JsonValue, after?: JsonValue): readonly Difference[] {
   if (!Array.isArray(before) || !Array.isArray(after)) return [{ key }];
-  const [earlier, later] = [indexRecords(before), indexRecords(after)];
+  const earlier = indexRecords(before);
+  const later = indexRecords(after);
   const fields = [...later].flatMap(([id, record]) =>
     findChangedKeys(earlier.get(id) ?? record, record).map((field) => ({ key, record: { id, field } })),
   );

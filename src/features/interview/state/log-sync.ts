@@ -1,9 +1,9 @@
 import type { EncryptedRoom } from "#src/editor/session/encrypted-room.ts";
 import { candidate, eventKey } from "#src/features/interview/model/recording/recording.ts";
-import { withoutReplacedEvents } from "#src/features/interview/model/recording/without-replaced-events.ts";
 import { type InterviewMessage, readMessage } from "#src/features/interview/model/room/messages.ts";
 import { newEvents } from "#src/features/interview/model/room/new-events.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";
+import { withoutReplacedEvents } from "#src/features/interview/model/rubric/without-replaced-events.ts";
 import type { InterviewLog } from "./interview-log.ts";
 
 type UpdateMessage = Extract<InterviewMessage, { type: "news" }>;

@@ -36,7 +36,8 @@ interface Block {
  */
 export function moveComments(proposal: Proposal, typed: Block, written: Block): string {
   if (parseBlock(blockOf(typed.source)).comments.length === 0) return written.source;
-  const [oldLines, newLines] = [readLines(proposal, typed), readLines(proposal, written)];
+  const oldLines = readLines(proposal, typed);
+  const newLines = readLines(proposal, written);
   const items = withProposedItems(written.stored, proposal);
 
   /** Returns a line number, which is 0 for a comment about the whole proposal and -1 for one to remove. */

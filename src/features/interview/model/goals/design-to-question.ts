@@ -95,7 +95,8 @@ function toReference(stored: Design): Design {
 
 /** A renamed journey has a new ID in the reference, but the same position. A deleted one loses its goals. */
 function withReferenceIds(goals: readonly Goal[], stored: Design, reference: Design): readonly Goal[] {
-  const [storedIds, referenceIds] = [[...stored.journeys.keys()], [...reference.journeys.keys()]];
+  const storedIds = [...stored.journeys.keys()];
+  const referenceIds = [...reference.journeys.keys()];
   return goals.flatMap((goal): readonly Goal[] => {
     if (!("journey" in goal)) return [goal];
     const journey = referenceIds[storedIds.indexOf(goal.journey)];

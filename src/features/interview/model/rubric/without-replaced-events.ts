@@ -1,7 +1,7 @@
 import { keyBy } from "#src/core/util/collections.ts";
+import { candidate, eventKey } from "../recording/recording.ts";
 import type { InterviewEvent } from "../round/events.ts";
-import { isLevelItem } from "../rubric/given-level.ts";
-import { candidate, eventKey } from "./recording.ts";
+import { isLevelItem } from "./given-level.ts";
 
 /** An event replaces the earlier ones with the same subject. */
 function subjectOf(event: InterviewEvent): string {
