@@ -90,3 +90,10 @@ test.each(["shop # secret", "shop: secret", "shop\n# secret"])("a note from %j l
   expect(textOf(remove(design, "note"))).toBe("shop");
   expect(textOf(applyCommand(design, updateAnnotation, { annotation, kinds }))).toBe("shop");
 });
+
+test("a title that's deleted from the text is no longer the design's name", () => {
+  const titled = type("# Acme takeover\nusers 10/s -> shop");
+  expect(titled.name).toBe("Acme takeover");
+  expect(editText(titled, "users 10/s -> shop\n# Acme takeover").design.name).toBe("Acme takeover");
+  expect(fileOf(editText(titled, "users 10/s -> shop").design)).not.toContain("Acme");
+});
