@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { openRisksOfCard } from "#src/analysis/risks/open-risks.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
-import type { Action } from "#src/editor/session/actions.ts";
+import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
@@ -162,7 +162,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       shortcuts: ["F2"],
       browserShortcuts: ["Enter"],
       keywords: ["rename", "name", "label"],
-      disabledReason: requireRenamable,
+      disabledReason: (current) => requireRenamable(current) ?? requireEditable(current),
       run() {
         const [id] = [...state().selectedNodes, ...state().selectedEdges];
         if (id !== undefined) startEditing(tools, id);
