@@ -45,7 +45,7 @@ test("restoring a backup in another browser adds its designs to the existing one
   for (const version of before.versions) expect(versions).toContainEqual(version);
 
   await dropFile(otherPage, backup.name, backup.bytes);
-  await expect(otherPage.getByText("Added nothing, skipped 2 that already existed.")).toBeVisible();
+  await expect(otherPage.getByText("Added nothing, skipped 2 designs that already existed.")).toBeVisible();
   expect(await storedDesigns(otherPage)).toHaveLength(3);
   await otherPage.getByRole("button", { name: "All designs" }).click();
   await otherPage.getByRole("link", { name: "Open Links, second thoughts" }).click();
@@ -96,7 +96,7 @@ test("a backup returns the versions that were lost with the database, also while
   await expect(page.getByText("Added 2 versions and 1 version name.")).toBeVisible();
   expect(await storedSnapshots(page)).toMatchObject([...before]);
   await dropFile(page, backup.name, backup.bytes);
-  await expect(page.getByText("Added nothing, skipped 1 that already existed.")).toBeVisible();
+  await expect(page.getByText("Added nothing, skipped 1 design that already existed.")).toBeVisible();
 
   await renameAndSave(page, "Links, continued");
   expect(await storedDesigns(page)).toHaveLength(1);
@@ -170,12 +170,12 @@ test("both downloads from the recovery page can be imported, and a corrupted des
   );
   await expect(
     otherPage.getByText(
-      /^Added 1 design, skipped 1 that already existed\. "Chat application" is corrupted and was restored from the version saved on /,
+      /^Added 1 design, skipped 1 design that already existed\. "Chat application" is corrupted and was restored from the version saved on /,
     ),
   ).toBeVisible();
   await dropFile(otherPage, backup.name, backup.bytes);
   await dropFile(otherPage, rawDump.name, rawDump.bytes);
-  await expect(otherPage.getByText("Added nothing, skipped 2 that already existed.")).toBeVisible();
+  await expect(otherPage.getByText("Added nothing, skipped 2 designs that already existed.")).toBeVisible();
   await expect(otherPage.getByRole("link", { name: "Open Chat application" })).toBeVisible();
   await otherContext.close();
 });

@@ -80,7 +80,7 @@ export interface RestoreSummary {
   readonly unresumable: readonly string[];
 }
 
-/** Describes the result of a restore, such as "Added 7 designs and 21 versions, skipped 2 that already existed." */
+/** Describes the result of a restore, such as "Added 7 designs and 21 versions, skipped 2 designs that already existed." */
 export function describeRestore(summary: RestoreSummary): string {
   const { rescued, unreadable, unresumable } = summary;
   const recoveredText = rescued.map(({ name, savedAtMs, mayBeNewer }) => {
@@ -109,7 +109,8 @@ function describeAddedItems(summary: RestoreSummary): string {
     interview: interviews,
     goal: goals,
   });
-  const skippedText = existing === 0 ? "" : `, skipped ${existing} that already existed${inTrash(existingInTrash)}`;
+  const skipped = formatQuantity(existing, "design");
+  const skippedText = existing === 0 ? "" : `, skipped ${skipped} that already existed${inTrash(existingInTrash)}`;
   const verb = mergedInTrash.length === 1 ? "is" : "are";
   const trashText = mergedInTrash.length === 0 ? "" : ` ${formatQuotedNames(mergedInTrash)} ${verb} in the trash.`;
   return `Added ${items}${skippedText}.${trashText}`;

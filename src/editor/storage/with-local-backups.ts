@@ -1,6 +1,7 @@
 import { resolveImageRefs } from "#src/core/design/file/image-refs.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
+import { designName } from "#src/core/design/names.ts";
 import { excluding } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
@@ -45,7 +46,7 @@ export function withLocalBackups({ database, copies, kinds, onRestored }: WithLo
     const { revision, savedAtMs, createdAtMs, trashedAtMs } = backup;
     const record = createDesignRecord(id, design.value, revision, savedAtMs, createdAtMs, trashedAtMs);
     const outcome = await database.restoreRecord(record, backup.editing, backup.pictures ?? new Map());
-    return outcome.ok && outcome.value ? { id, name: design.value.name } : null;
+    return outcome.ok && outcome.value ? { id, name: designName(design.value) } : null;
   }
 
   /** Restores every design that has a backup but no record. Returns the IDs that have a record but no backup. */
