@@ -56,7 +56,7 @@ export function writeStructurizr(input: ExportInput): string {
     const { node, form, type, product, size } = outlineNode;
     // People and software systems have no technology, so their type and product are tags.
     const technology = joinDetails(type, product, tags.has(form) ? size : "");
-    const head = `${keyword} "${unique}" "${sanitize(node.reason ?? "")}" "${sanitize(technology)}"${rest}`;
+    const head = `${keyword} "${unique}" "${sanitize(node.description ?? "")}" "${sanitize(technology)}"${rest}`;
     const url = parseWebLink(node.link);
     const body = [
       ...(url === undefined ? [] : [`url "${url}"`]),
