@@ -283,11 +283,17 @@ describe("output files", () => {
     );
   });
 
-  test("convert round-trips a design through SVG", async () => {
-    expect((await inProcess("convert", "shop.plimsoll.json", "drawing.svg")).status).toBe(0);
+  test("convert round-trips a design through SVG, with --embed-design", async () => {
+    expect((await inProcess("convert", "shop.plimsoll.json", "plain.svg")).status).toBe(0);
+    expect(await inProcess("convert", "plain.svg", "again.json")).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining("--embed-design"),
+    });
+    expect((await inProcess("convert", "shop.plimsoll.json", "drawing.svg", "--embed-design")).status).toBe(0);
     expect((await inProcess("convert", "drawing.svg", "again.json")).status).toBe(0);
     const again = readFileSync(inFolder("again.json"), "utf8");
-    expect(JSON.parse(again)).toEqual(shop(50));
+    const withNewIds = JSON.stringify(shop(50)).replace('"id":"e"', '"id":"user-to-api"').replace("rush", "scenario");
+    expect(JSON.parse(again)).toEqual(JSON.parse(withNewIds));
     expect((await inProcess("convert", "shop.plimsoll.json", "again.json")).status).toBe(2);
     expect((await inProcess("convert", "again.json", "report.md")).status).toBe(0);
     mkdirSync(inFolder("taken.json"));

@@ -8,6 +8,7 @@ import { writePdf } from "#src/cli/render/pdf.ts";
 import { writePng } from "#src/cli/render/png.ts";
 import { renderImage } from "#src/cli/render-command.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { outgoingDesign } from "#src/io/outgoing-design.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { heading, list, type ReportDocument, table } from "#src/io/report/document.ts";
 import { type PaperSize, pageMargins } from "#src/io/report/page-layout.ts";
@@ -66,7 +67,7 @@ const alphanumerics = (text: string) =>
 async function findMissingText(document: ReportDocument, pages: readonly string[]) {
   const outputs = {
     // Removes the footer, because a sentence can continue on the next page.
-    pdf: pages.map((page) => stripWhitespace(page.replace(/.*Design file attached · Page \d+ of \d+$/, ""))).join(""),
+    pdf: pages.map((page) => stripWhitespace(page.replace(/.*Page \d+ of \d+$/, ""))).join(""),
     html: (await writeHtml(document)).replace(/<[^>]*>|&#?\w+;/g, ""),
     markdown: writeMarkdown(document),
   };
@@ -203,7 +204,8 @@ test("PDF, HTML, and Markdown have the same text for designs with unusual names"
 
 test("the full PDF has tags, an outline, page numbers, and links, and the same text as HTML and Markdown", async () => {
   const design = await templateDesign("url-shortener");
-  const document = buildReport(contextWithOutages(design), { isFull: true });
+  const designFile = printDesignFile(design);
+  const document = buildReport({ ...contextWithOutages(design), designFile }, { isFull: true });
   const read = await readPdf(await writePdf(document));
   const { pdf, pages } = read;
   for (const { minFontSize } of await measurePages(read)) expect(minFontSize).toBeGreaterThanOrEqual(6.995);
@@ -222,7 +224,7 @@ test("the full PDF has tags, an outline, page numbers, and links, and the same t
   const [target] = typeof link.dest === "string" ? ((await pdf.getDestination(link.dest)) ?? []) : link.dest;
   expect(pages[await pdf.getPageIndex(target)]).toContain("A. Assumption details");
   const attached = await pdf.getAttachmentContent("design.plimsoll.json");
-  expect(new TextDecoder().decode(attached ?? undefined)).toBe(printDesignFile(design));
+  expect(new TextDecoder().decode(attached ?? undefined)).toBe(designFile);
   expect(pages.join("")).toMatch(/Diagram under stress\s+At max throughput.*Failure of Link cache/s);
   expect(await findMissingText(document, pages)).toEqual([]);
 });
@@ -258,12 +260,15 @@ test("PDF output escapes Typst markup and is deterministic", async () => {
   expect(Buffer.compare(await writePdf(document), bytes)).toBe(0);
 });
 
-test("PNG output is deterministic and opens as its design", async () => {
+test("PNG output is deterministic and opens as the design that it embeds", async () => {
   const design = manyScriptsDesign();
-  const draw = async () => Buffer.from(await renderImage(design, ".png", { scale: "1" }));
+  const draw = async () => Buffer.from(await renderImage(design, ".png", { scale: "1", embedDesign: true }));
   const png = await draw();
   expect(png.equals(await draw())).toBe(true);
-  expect(openFile("a.png", png, kindDirectory)).toEqual({ ok: true, value: design });
+  expect(openFile("a.png", png, kindDirectory)).toEqual({
+    ok: true,
+    value: outgoingDesign(design, { type: "embedded" }),
+  });
 });
 
 test.each([
