@@ -72,7 +72,7 @@ test("two proposals can be compared at 5× load, presented, exported, and one ac
     await press(page, "Share");
     await page.getByRole("tab", { name: /^Report/ }).click();
     await page.getByRole("switch", { name: /^Include (other )?proposals/ }).click();
-    await expect(page.getByText("Includes More shards and DynamoDB.")).toBeVisible();
+    await expect(page.getByText("Includes Current, More shards, and DynamoDB.")).toBeVisible();
     await press(page, "Present");
     const slide = page.getByRole("region", { name: "Slide" });
     await expect(slide).toContainText("Current design");

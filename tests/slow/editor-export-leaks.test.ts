@@ -81,16 +81,17 @@ describe.each([editedDesign, ...randomDesigns])("after $title", (edited) => {
       await editor.openShareTab("Image");
       for (const [name, format] of Object.entries(imageButtons))
         await check(name, subject, await editor.button(name, format));
-      // Reports and files for other tools cover the whole design, whichever view is open.
+      await editor.openShareTab("Other tools");
+      // Structurizr, Compose, CSV, and reports cover the whole design, whichever view is open.
+      const tools = { ...editableTools, ...(subject === "view" ? { Mermaid: "mmd" } : textTools) };
+      for (const [tool, extension] of Object.entries(tools))
+        await check(tool, subject, await editor.downloadForTool(tool, extension));
       if (subject === "view") return;
 
       for (const [name, format] of Object.entries(reportCommands))
         await check(name, subject, await editor.command(name, format), true);
       await editor.openShareTab("Report");
       await check("Download HTML", subject, await editor.button("Download HTML", "html"), true);
-      await editor.openShareTab("Other tools");
-      for (const [tool, extension] of Object.entries({ ...editableTools, ...textTools }))
-        await check(tool, subject, await editor.downloadForTool(tool, extension));
     },
   );
 

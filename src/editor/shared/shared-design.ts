@@ -6,10 +6,10 @@ import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { type LinkExtra, linkExtras, printEmbeddedDesign, withSharedProposals } from "#src/io/outgoing-design.ts";
 
-/** The switches in Share. "design" embeds the design in images, reports, and drawings. */
-export type ShareExtra = LinkExtra | "design";
+/** The switches in Share. "design" embeds the design, and "hidden" is "views" for a link that shows a view. */
+export type ShareExtra = LinkExtra | "design" | "hidden";
 
-const allExtras: readonly ShareExtra[] = [...linkExtras, "design"];
+const allExtras: readonly ShareExtra[] = [...linkExtras, "design", "hidden"];
 
 const storageKeyOf = (session: Session): string => `plimsoll.share.${session.getState().designId}`;
 
@@ -26,8 +26,9 @@ export function setShareExtra(session: Session, extra: ShareExtra, isOn: boolean
   uiStore(session).set(shareExtrasSlice, extras);
 }
 
-export function linkExtrasIn(extras: readonly ShareExtra[]): readonly LinkExtra[] {
-  return linkExtras.filter((extra) => extras.includes(extra));
+/** Adding views to the whole diagram reveals no component, so it doesn't count for a link to a view. */
+export function linkExtrasIn(extras: readonly ShareExtra[], showsView = false): readonly LinkExtra[] {
+  return linkExtras.filter((extra) => extras.includes(extra === "views" && showsView ? "hidden" : extra));
 }
 
 /** Returns the design with the proposals that a report shows. */

@@ -55,6 +55,8 @@ export interface Format {
   /** Returns one sentence for each kind of visible detail that this design loses, beyond `loses`. */
   readonly describeLosses?: (input: ExportInput) => Promise<readonly string[]>;
   readonly reader?: ReaderEntry;
+  /** "one" if the design can be a view's diagram, and "many" if `write` reads `diagrams`. Others have the whole system. */
+  readonly views?: "one" | "many";
   /** True if `write` reads `embedDesign`. */
   readonly canEmbedDesign?: true;
 }
@@ -66,6 +68,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Mermaid",
     extension: "mmd",
+    views: "one",
     preserves:
       "Components with their types, products, and counts, zones, and connections with their modes and conditions, as text that GitHub and wikis can render.",
     loses: "Positions, colors, request rates, and other settings.",
@@ -81,6 +84,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "draw.io",
     extension: "drawio",
+    views: "many",
     preserves: drawingContents,
     loses: "Gauges and metrics.",
     canEmbedDesign: true,
@@ -91,6 +95,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Excalidraw",
     extension: "excalidraw",
+    views: "one",
     preserves: drawingContents,
     loses: "Gauges and metrics.",
     canEmbedDesign: true,

@@ -31,7 +31,7 @@ const backgrounds = optionsOf(imageBackgrounds, capitalize);
 export function ImageTab() {
   const session = useSessionCommands();
   const open = useDiagram();
-  const [diagrams, viewField] = useViewChoice();
+  const [diagrams, viewField] = useViewChoice(true);
   const image = useStore(preferences, (state) => state.image);
   const highlight = useUi(journeyHighlightSlice);
   const hasMetrics = useSession(shouldShowMetrics);

@@ -1,9 +1,8 @@
 import { useMemo, useState } from "react";
 import { diagramOf } from "#src/analysis/appearance/views/view-diagram.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { designName, recordName } from "#src/core/design/names.ts";
+import { designName } from "#src/core/design/names.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
-import { mainViewName } from "#src/core/design/views/view.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -21,8 +20,6 @@ import {
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useDiagram, useLoad, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
-import { optionsById } from "#src/editor/widgets/fields/options.ts";
-import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { sharedContents } from "#src/io/outgoing-design.ts";
 import { linkLimits, packLink, withLoad } from "#src/io/share-link/link.ts";
@@ -32,23 +29,30 @@ import { ExtraSwitch } from "./extra-switch.tsx";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons } from "./share-buttons.tsx";
+import { useViewChoice } from "./use-view-choice.tsx";
 
 export function LinkTab() {
   const stored = useSession((state) => state.stored);
   const proposalId = useSession((state) => state.proposalId);
   // These views include an open view that isn't saved.
-  const { views, shown } = useDiagram();
-  const [viewId, setViewId] = useState(shown?.view.id ?? "");
+  const { views } = useDiagram();
+  const [[diagram], viewField] = useViewChoice(false);
+  const viewId = diagram?.shown?.view.id ?? "";
   const extras = useUi(shareExtrasSlice);
   const [enteredUrl, setEnteredUrl] = useState(readTeamUrl);
   const configuredUrl = useConfiguredUrl();
   const whole = useMemo(() => withViews(stored, proposalId, views), [stored, proposalId, views]);
-  const choices = useMemo(() => ({ proposalId, viewId, include: linkExtrasIn(extras) }), [proposalId, viewId, extras]);
+  const choices = useMemo(
+    () => ({ proposalId, viewId, include: linkExtrasIn(extras, viewId !== "") }),
+    [proposalId, viewId, extras],
+  );
   const design = useMemo(() => sharedContents(whole, { type: "link", ...choices }), [whole, choices]);
   const opened = useMemo(() => proposalState(design, proposalId).design, [design, proposalId]);
   const showsMetrics = useSession(shouldShowMetrics);
-  const isCropped = viewId !== "" && !extras.includes("views");
+  const isCropped = viewId !== "" && !choices.include.includes("views");
   const isSketch = isCropped || !showsMetrics;
+  // Metrics come from the whole design, so a link to one view has none.
+  const hiddenLabel = showsMetrics ? "Include hidden components and metrics" : "Include hidden components";
   const packed = useMemo(
     () => (design.images.size > 0 ? null : packLink(whole, { ...choices, isSketch })),
     [design, whole, choices, isSketch],
@@ -104,21 +108,13 @@ export function LinkTab() {
           tone="near"
           title={data === null ? "Links can't include images" : "This design is too large for a link"}
         >
-          Send the design file or the report instead{extras.includes("notes") ? ", or exclude the notes" : ""}.
+          Send an image or a report instead{extras.includes("notes") ? ", or exclude the notes" : ""}.
         </Banner>
       )}
       <div className={styles["options"]}>
-        {views.size > 0 && (
-          <>
-            <SelectField
-              label="View"
-              value={viewId}
-              options={optionsById(views.values(), recordName, mainViewName)}
-              onChange={setViewId}
-            />
-            <ExtraSwitch extra="views" label={viewsLabel(viewId !== "", showsMetrics)} />
-          </>
-        )}
+        {viewField}
+        {viewId === "" && views.size > 0 && <ExtraSwitch extra="views" label="Include views" />}
+        {viewId !== "" && <ExtraSwitch extra="hidden" label={hiddenLabel} />}
         <ExtraSwitch extra="notes" label="Include notes, descriptions, and rationale" />
       </div>
       <ShareButtons
@@ -133,12 +129,6 @@ export function LinkTab() {
   );
 }
 
-/** Metrics come from the whole design, so a link to one view has none. */
-function viewsLabel(showsView: boolean, showsMetrics: boolean): string {
-  if (!showsView) return "Include views";
-  return showsMetrics ? "Include hidden components and metrics" : "Include hidden components";
-}
-
 /** Replaces the views of the open proposal, or else of the current design. */
 function withViews(stored: Design, proposalId: string | null, views: Design["views"]): Design {
   const design = pruneViews({ ...proposalState(stored, proposalId).design, views });
@@ -149,8 +139,7 @@ function LongLinkWarning({ length }: { readonly length: number }) {
   const fitsInChat = length <= linkLimits.chats;
   return (
     <Banner tone="near" title={`${fitsInChat ? "Email" : "Email and chat"} might truncate this link`}>
-      It has {formatCount(length)} characters. Paste it into a {fitsInChat ? "chat" : "document"}, or send the design
-      file.
+      It has {formatCount(length)} characters. Paste it into a {fitsInChat ? "chat" : "document"}, or send a report.
     </Banner>
   );
 }

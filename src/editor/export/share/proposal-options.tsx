@@ -53,7 +53,7 @@ function describeIncluded(shared: Design): string {
   const names = Array.from(shared.proposals.values(), ({ name }) => name);
   const copiedNames = listCopiedProposals(shared);
   const sentences = [
-    names.length > 0 && `Includes ${formatShortList(names)}.`,
+    names.length > 0 && `Includes ${formatShortList([currentDesignName, ...names])}.`,
     copiedNames.length > 0 && `Decisions include notes on ${formatShortList(copiedNames)}.`,
   ];
   return joinNonEmpty(sentences, " ") || "No proposals are included.";

@@ -1,5 +1,5 @@
 // @vitest-environment dom
-import { act, screen } from "@testing-library/react";
+import { act, screen, waitFor } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { withLayout } from "#src/analysis/appearance/with-layout.ts";
@@ -32,7 +32,7 @@ test("a link has the proposals that Share says it has, and a design file has all
   expect(linkedFile()).not.toMatch(/cache|Do nothing/i);
 
   await choose("Show", "Do nothing");
-  await screen.findByText("Includes Do nothing.");
+  await screen.findByText("Includes Current and Do nothing.");
   expect(linkedFile()).toContain("Do nothing");
   expect(linkedFile()).not.toMatch(/cache/i);
 
@@ -41,7 +41,7 @@ test("a link has the proposals that Share says it has, and a design file has all
 
   await click("tab", /^Link/);
   await click("switch", "Include other proposals");
-  await screen.findByText("Includes Add cache and Do nothing.");
+  await screen.findByText("Includes Current, Add cache, and Do nothing.");
   expect(linkedFile()).toMatch(/Hot cache.*Do nothing/s);
 });
 
@@ -58,10 +58,13 @@ test("the notes switch keeps its state in another proposal, after another tab, a
   }
 });
 
+const withView = () =>
+  withLayout(sketchFrom('users 500/s -> api -> ledger\nview Public { users, api }\nproposal "Grow" { api x9 }'));
+
 test("a link to a view has the hidden components only on request", async () => {
-  const design = withLayout(sketchFrom("users 500/s -> api -> ledger\nview Public { users, api }"));
-  const { session } = await renderEditor(design, { children });
-  await choose("View", "Public");
+  const { session } = await renderEditor(withView(), { children });
+  await click("switch", "Include views");
+  await choose("View to export", "Public");
   expect(linkedFile()).toContain("API");
   expect(linkedFile()).not.toMatch(/ledger/i);
   await click("switch", "Include hidden components and metrics");
@@ -69,4 +72,21 @@ test("a link to a view has the hidden components only on request", async () => {
   expect(textOf("Share link")).toMatch(/\/view1$/);
   act(() => session.setMetricsVisibility("hidden"));
   screen.getByRole("switch", { name: "Include hidden components" });
+});
+
+test("the chosen view applies in another proposal and in each diagram format", async () => {
+  await renderEditor(withView(), { children });
+  await choose("View to export", "Public");
+  await choose("Show", "Grow");
+  expect(linkedFile()).not.toMatch(/ledger/i);
+
+  await click("tab", /Other tools/);
+  for (const [tool, start] of Object.entries({ Mermaid: "flowchart", "draw.io": "<mxfile", Excalidraw: "{" })) {
+    await click("radio", tool);
+    await waitFor(() => expect(textOf("Export preview")).toContain(start), { timeout: 20_000 });
+    expect(textOf("Export preview")).toContain("API");
+    expect(textOf("Export preview")).not.toMatch(/ledger/i);
+  }
+  await click("radio", "Docker Compose");
+  await screen.findByText(/^This format has every component/);
 });
