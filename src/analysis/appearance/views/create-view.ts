@@ -5,6 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { journeyLabel, namesIn, nodeName, nodeNames, unusedName } from "#src/core/design/names.ts";
 import { descendantsOf, edgesTo } from "#src/core/design/queries.ts";
 import type { View } from "#src/core/design/views/view.ts";
+import { checksum } from "#src/core/util/checksum.ts";
 import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { callersPrefix, viewNameFor } from "./generated-name.ts";
@@ -17,7 +18,9 @@ export type ViewSubject = Omit<View, "id"> & { readonly name: string };
 /** Returns an unsaved view with an unused ID and name, laid out to fit `target`. */
 export function createView(design: Design, subject: ViewSubject, target?: Size): View {
   const name = unusedName(subject.name.slice(0, limits.labelLength - 4), namesIn(design.views));
-  const view = { ...subject, id: nextId(design, "view"), name };
+  // The ID tells unsaved views apart, but must not keep a name that's later replaced.
+  const id = nextId(design, `view ${checksum(name).slice(-4)}`);
+  const view = { ...subject, id, name };
   return withDiagramLayout(design, view, diagramOf(design, view, target));
 }
 
