@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
+import { hasWording, type Wording } from "#src/core/design/proposals/wording.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { TextEngine } from "#src/editor/session/text-engine.ts";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";

@@ -1,8 +1,8 @@
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import type { Wording } from "#src/core/design/proposals/wording.ts";
 import { type StoredText, textField } from "#src/core/design/text/stored-text.ts";
-import type { Wording } from "#src/core/design/text/wording.ts";
 import { diffWording } from "#src/core/design/text/wording-patch.ts";
 import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import { currentDesignOf, updateTypedBlocks } from "./proposals/show-proposals.ts";

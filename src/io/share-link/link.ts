@@ -7,7 +7,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { loadRange } from "#src/core/design/limits.ts";
-import type { Wording } from "#src/core/design/text/wording.ts";
+import type { Wording } from "#src/core/design/proposals/wording.ts";
 import type { View } from "#src/core/design/views/view.ts";
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
 import { clamp } from "#src/core/util/numbers.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
+import { hasWording, type Wording } from "#src/core/design/proposals/wording.ts";
 import { missingWordingMessage } from "#src/editor/shared/download-design-file.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { onResolved } from "#src/editor/widgets/schedule.ts";

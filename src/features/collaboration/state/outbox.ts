@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { hasWording, type Wording } from "#src/core/design/text/wording.ts";
+import { hasWording, type Wording } from "#src/core/design/proposals/wording.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { outgoingDesign } from "#src/io/outgoing-design.ts";

@@ -1,18 +1,16 @@
 import { expect, test } from "vitest";
-import { kindDirectory as kinds } from "#library/catalog.ts";
 import { finishEdit } from "#src/analysis/editing/journeys/finish-edit.ts";
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import { removeProposal, saveProposal } from "#src/analysis/proposals/proposal-commands.ts";
-import { unwrapOrThrow } from "#src/api/design-error.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems, withoutDependents } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { mapValues } from "#src/core/util/collections.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
+import { parseDesign } from "#tests/support/editor/views.ts";
 import { printEmbeddedDesign, printOutgoingDesign } from "../../outgoing-design.ts";
 import { currentWording } from "../current-wording.ts";
 import { editText, showText } from "../live-text.ts";
@@ -26,7 +24,7 @@ const planOf = (stored: Design): Proposal => stored.proposals.get("plan") as Pro
 const openPlan = (stored: Design): Design => applyProposal(stored, planOf(stored)).design;
 const textOf = (design: Design): string => showText(design).text;
 const fileOf = (design: Design): string => printOutgoingDesign(design, currentWording(design));
-const reopen: Edit = (design) => unwrapOrThrow(readDesignFile(fileOf(design), kinds));
+const reopen: Edit = (design) => parseDesign(fileOf(design));
 const remove =
   (id: string): Edit =>
   (design) =>

@@ -1,6 +1,6 @@
 import type { Design, Table } from "../document.ts";
-import type { Proposal } from "../proposals/proposal.ts";
-import type { StoredText } from "./stored-text.ts";
+import type { StoredText } from "../text/stored-text.ts";
+import type { Proposal } from "./proposal.ts";
 
 /** The fields of a design that store what was typed in the text pane. */
 export interface Wording {
