@@ -1,6 +1,6 @@
 import { Ellipsis, Plus } from "lucide-react";
 import { type ReactNode, useEffect, useMemo } from "react";
-import { removeProposal, renameProposal } from "#src/analysis/proposals/proposal-commands.ts";
+import { removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import { currentDesignName, type Proposal } from "#src/core/design/proposals/proposal.ts";
 import { type Action, requireEditable } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -21,6 +21,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
 import { Toolbar } from "#src/editor/widgets/toolbar.tsx";
 import { HiddenStatus } from "#src/editor/widgets/visually-hidden.tsx";
+import { renameProposalWithBlock } from "#src/io/text-syntax/proposals/rename-proposal-with-block.ts";
 import { scrollToTab, TabNameField } from "../views/tab-name-field.tsx";
 import styles from "../views/views.module.css";
 import { renamedProposalSlice } from "./use-new-proposal.ts";
@@ -93,7 +94,7 @@ function NameField({ proposal: { id, name } }: { readonly proposal: Proposal }):
   function close(newName: string): void {
     uiStore(session).set(renamedProposalSlice, null);
     if (newName === "" || newName === name) return;
-    const problem = session.runOnStored("Rename proposal", renameProposal, { id, name: newName });
+    const problem = session.runOnStored("Rename proposal", renameProposalWithBlock, { id, name: newName });
     if (problem) session.notify("problem", problem);
   }
   return <TabNameField label="Proposal name" name={name} onClose={close} onDone={focusOpenTab} />;

@@ -12,6 +12,7 @@ import { mapValues } from "#src/core/util/collections.ts";
 import { applyCommand } from "#tests/support/design/apply-command.ts";
 import { parseDesign } from "#tests/support/editor/views.ts";
 import { printEmbeddedDesign, printOutgoingDesign } from "../../outgoing-design.ts";
+import { renameProposalWithBlock } from "../../text-syntax/proposals/rename-proposal-with-block.ts";
 import { currentWording } from "../current-wording.ts";
 import { editText, showText } from "../live-text.ts";
 
@@ -47,6 +48,12 @@ test("a design file reopens with the comments of a block in the same place", () 
   const design = withBlock("  # hot keys\n  shop  ->  redis # sessions");
   expect(textOf(reopen(design))).toBe(textOf(design));
   expect(fileOf(reopen(design))).toBe(fileOf(design));
+});
+
+test("a block keeps its comments if its proposal is renamed", () => {
+  const design = withBlock("  # hot keys\n  shop  ->  redis # sessions");
+  const renamed = applyCommand(design, renameProposalWithBlock, { id: "plan", name: ' Say "go" ' });
+  expect(textOf(reopen(renamed))).toBe(textOf(design).replace('"Plan"', '"Say \\"go\\""'));
 });
 
 test.each<[string, Edit]>([
