@@ -43,7 +43,9 @@ test("analyze, simulate, plan, and whatIf match queueing theory for a plain obje
 });
 
 test("the library exports diagrams and reports, and lists component types and templates", async () => {
-  expect(readDesign(draw(design))).toMatchObject(design);
+  expect(() => readDesign(draw(design))).toThrow("doesn't contain a design");
+  const reopened = readDesign(draw(design, { embedDesign: true }));
+  expect(reopened).toMatchObject({ nodes: design.nodes, journeys: design.journeys });
   expect(draw(design)).toContain("@font-face");
   expect(await report(design, { as: "markdown", date: "2026-01-02" })).toContain("2026-01-02");
   expect(kinds().map(({ id }) => id)).toContain("cache");

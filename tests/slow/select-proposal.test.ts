@@ -62,11 +62,13 @@ describe("the proposal option", () => {
     expect(await markdownOf(stale)).toMatch(/### Scale out.*No longer applies/s);
   });
 
-  test("marks the changes in an image that reopens with every proposal", () => {
-    const svg = draw(design, { proposal: "Add cache" });
+  test("marks the changes in an image that reopens with only that proposal", () => {
+    const svg = draw(design, { proposal: "Add cache", embedDesign: true });
     expect(textsIn(svg)).toEqual(expect.arrayContaining(["Proposal: Add cache", "Redis", "New"]));
     expect(textsIn(draw(design))).not.toContain("Redis");
-    expect(readDesign(svg)).toEqual(readDesign(draw(design)));
+    const { proposals, ...current } = readDesign(svg);
+    expect(proposals).toMatchObject([{ name: "Add cache" }]);
+    expect(current).toEqual(readDesign(draw(design, { embedDesign: true })));
   });
 
   test("works on the command line, which otherwise names the proposals in one line", async () => {

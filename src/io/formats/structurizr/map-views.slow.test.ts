@@ -155,8 +155,8 @@ test("exports valid and distinct keys, and restores a view of everything", () =>
   const { design: model } = importChart(workspace(""));
   const views = indexById([
     { id: "Containers", name: "Containers", members: [...model.nodes.keys()] },
-    { id: "a.b", name: "Данные { }", members: ["stores"], excluded: ["db"] },
-    { id: "a:b", name: "Bank", group: "bank" },
+    { id: "a.b", name: "A данные { B }", members: ["stores"], excluded: ["db"] },
+    { id: "a:b", name: "A: B", group: "bank" },
   ]);
   const design = { ...model, views };
   expect(write(design).match(/(?<=container system ")[^"]*/g)).toEqual(["Containers", "containers", "a-b", "a-b--2"]);
