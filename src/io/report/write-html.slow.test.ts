@@ -8,9 +8,9 @@ import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/s
 import { buildReport } from "./build-report.ts";
 import { writeHtml } from "./write-html.ts";
 
-test("the HTML report is one file under 300 kB with no scripts or external resources, and opens as the design", async () => {
+test("the HTML report is one file under 300 kB with no scripts or external resources, and opens as the design that it embeds", async () => {
   const design = await templateDesign("url-shortener");
-  const page = await writeHtml(buildReport(contextOf(design)));
+  const page = await writeHtml(buildReport({ ...contextOf(design), designFile: printDesignFile(design) }));
   expect(page.length).toBeLessThan(300_000);
   expect(page).not.toMatch(/<script|<link|<iframe|\ssrc=|\son\w+=|url\((?!data:font|#)/i);
   expect(page).toContain("default-src 'none'");
