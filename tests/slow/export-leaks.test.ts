@@ -51,7 +51,7 @@ const cliExports: readonly Export[] = [
   ...exportsOf("render", ["svg"], ["design", "view", "focus", "proposal", "sequence"]),
   ...exportsOf("render", ["png", "pdf"], bySize({ small: ["view"], full: ["design", "view", "proposal", "sequence"] })),
   ...exportsOf("report", reportFormats, bySize({ small: ["design"], full: ["design", "proposal"] })),
-  ...exportsOf("report", bySize({ small: [], full: reportFormats }), ["design"], { full: true }),
+  ...exportsOf("report", bySize({ small: ["html"], full: reportFormats }), ["design"], { full: true }),
   ...exportsOf("convert", ["svg", ...toolFormats], ["design", "proposal"]),
   ...exportsOf("convert", bySize({ small: [], full: ["png", ...reportFormats] }), ["design", "proposal"]),
   ...exportsOf("convert", ["mmd", "png"], ["sequence"]),

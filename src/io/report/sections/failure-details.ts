@@ -42,15 +42,8 @@ export function failureAppendix(context: ReportContext): Blocks {
 
 function drillBlocks({ design }: ReportContext, drill: Drill | null): Blocks {
   if (drill === null) return [];
-
-  return [
-    heading(
-      3,
-      `Failure drill: ${formatOutageName(design, drill.consequence.loss)}`,
-      `loss-of-${drill.node}-${drill.extent}`,
-    ),
-    ...drillList(design, drill),
-  ];
+  const title = `Failure drill: ${formatOutageName(design, drill.consequence.loss)}`;
+  return [heading(3, title), ...drillList(design, drill)];
 }
 
 /** Lists a drill's steps. The user's answers replace the computed ones. */
