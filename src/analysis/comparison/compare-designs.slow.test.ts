@@ -193,6 +193,8 @@ describe("compareDesigns metrics", () => {
 
   test("summarizes the outcome in the headline", () => {
     expect(compare(urlShortener, urlShortener).headline.summary).toBe("No changes");
+    const restyled = compare(urlShortener, { ...urlShortener, cardStyle: "icon" });
+    expect(restyled.headline.summary).toBe("No changes that affect the results");
     expect(compare(urlShortener, emptyDesign(urlShortener.name)).headline).toEqual({
       summary: "All components removed",
       detail: "The earlier version had 16 components.",

@@ -76,7 +76,8 @@ function describeEffect(
 ): ComparisonHeadline {
   if (changes.length === 0) {
     const isIdentical = findDifferences(before.design, after.design).length === 0;
-    return { summary: "No changes", detail: isIdentical ? "The versions are identical." : "" };
+    if (isIdentical) return { summary: "No changes", detail: "The versions are identical." };
+    return { summary: "No changes that affect the results", detail: "" };
   }
   const [sizeBefore, sizeAfter] = [before.design.nodes.size, after.design.nodes.size];
   if (sizeAfter === 0 && sizeBefore > 0)
