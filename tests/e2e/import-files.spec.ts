@@ -29,6 +29,9 @@ test("a dropped file and its exported PNG open as new designs without replacing 
   await expect(page.getByText("Saved locally")).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
   await expect(page.getByLabel("Design name")).toHaveValue("From a file");
+  await runCommand(page, "Export image");
+  await page.getByRole("switch", { name: "Include editable design" }).click();
+  await page.keyboard.press("Escape");
   const pendingDownload = page.waitForEvent("download");
   await runCommand(page, "Export as PNG");
   const image = await pendingDownload;
