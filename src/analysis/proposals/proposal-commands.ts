@@ -118,11 +118,11 @@ export function newProposalId(stored: Design, name: string): string {
   return nextId(stored, name, new Set(stored.proposals.keys()));
 }
 
-/** Returns the name, with a number if it's in use. */
-export function newProposalName(stored: Design, wanted: string): string {
+/** Returns the name, with a number if another proposal has it. */
+export function newProposalName(stored: Design, wanted: string, ownId: string | null = null): string {
   const base = wanted.trim().slice(0, limits.labelLength - 4) || "Proposal";
   let name = base;
-  for (let number = 2; isNameTaken(stored, null, name); number += 1) name = `${base} ${number}`;
+  for (let number = 2; isNameTaken(stored, ownId, name); number += 1) name = `${base} ${number}`;
   return name;
 }
 

@@ -3,6 +3,7 @@ import { applyChange, type Change } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { renameProposals } from "./rename-proposals.ts";
 
 export function inferEdit(
   before: Design,
@@ -13,7 +14,8 @@ export function inferEdit(
   // A half-typed name must leave no trace in the guesses, so each keystroke renames the design from before the first.
   const origin = stepStart !== null && isRename(edit, stepStart) ? stepStart : before;
   const edited = origin === before ? after : applyChange(origin, edit);
-  return { origin, edited, inferred: affectsTraffic(edit) ? finishEdit(origin, edited) : edited };
+  const finished = affectsTraffic(edit) ? finishEdit(origin, edited) : edited;
+  return { origin, edited, inferred: renameProposals(origin, finished) };
 }
 
 /** Whether a change only renames one item that a design has. A shape doesn't count, because its text can resize it. */
