@@ -65,9 +65,9 @@ export function totalUserCount(design: Design): number {
  * Sets every journey's rate explicitly, so that one rate can vary without changing others that share the same total.
  */
 export function withExplicitRates(design: Design): Design {
-  // A journey with a fixed number of users has no rate to set.
+  // A design can't be opened if a journey has a rate as well as a user count or a trace.
   const journeys = [...design.journeys.values()].map((journey) =>
-    journey.users === undefined ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
+    isLinkedToRequirements(journey) ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
   );
   return { ...design, journeys: indexById(journeys) };
 }

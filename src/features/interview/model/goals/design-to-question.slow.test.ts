@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
+import { journeyRatePerSecond } from "#src/analysis/compile/journey-rates.ts";
 import { mapRecords } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { drawOn } from "#tests/support/interview/confirm.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import type { Question } from "../questions/question.ts";
 import { loadReferenceDesign, loadSpec } from "../questions/question-designs.ts";
@@ -17,6 +20,9 @@ function toQuestion(design: Design): Question {
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   return read.value;
 }
+
+const totalRate = (design: Design): number =>
+  sumBy([...design.journeys.values()], (journey) => journeyRatePerSecond(design, journey));
 
 const open = (id: string): Design => realisticDesigns.find((one) => one.id === id)?.open() ?? emptyDesign(id);
 
@@ -79,4 +85,25 @@ test("a question has no notes, views, proposals, or former names, and its goals 
     says: "“Checkout” has no single point of failure",
     test: { journey: "checkout" },
   });
+});
+
+test.each([
+  ["uses an entity", "orders db holds Order\njourney Buy: writes Order 9/s { app -> api -> orders db }"],
+  [
+    "has a rate for one service",
+    "app 8k/s -> gateway -> cart service, order service\napp writes 40/s to order service",
+  ],
+])("a design becomes a valid question without its solution if a journey %s", async (_, text) => {
+  const question = toQuestion(sketchFrom(text));
+  const spec = await loadSpec(question);
+  expect(totalRate(spec)).toBe(totalRate(sketchFrom(text)));
+  expect(JSON.stringify(takeHomeCopy(question))).not.toMatch(/order/i);
+});
+
+test("a journey with an arrival trace keeps it in a question", async () => {
+  const drawn = sketchFrom("journey Buy: writes 9/s { app -> api -> postgres }");
+  const arrivals = { pattern: "trace", timesMs: [0, 100], periodMs: 1000 } as const;
+  const journeys = mapRecords(drawn.journeys, ({ ratePerSecond: _, ...journey }) => ({ ...journey, arrivals }));
+  const spec = await loadSpec(toQuestion({ ...drawn, journeys }));
+  expect(spec.journeys.get("buy")?.arrivals).toEqual(arrivals);
 });

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { formatThroughput, peakRateOf } from "#src/analysis/metrics/headline-metrics.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { journeyPhrase, journeyWithVerb } from "#src/core/design/names.ts";
 import { idSchema, listOf, nonNegative, type Parsed, recordOf } from "#src/core/design/schema-builders.ts";
@@ -79,15 +79,19 @@ function conditionOf(goal: Goal, design: Design): Omit<Condition, "id" | "from">
   }
 }
 
+/** A question has only the clients, so its journeys can't refer to other components, connections, or entities. */
+function withoutSolution(journey: Journey): Journey {
+  const { route: _route, uses: _uses, serviceRates: _rates, routingScales: _scales, ...standalone } = journey;
+  const { keywords: _keywords, imported: _imported, measurements: _measured, guessed: _guessed, ...rest } = standalone;
+  return rest;
+}
+
 /**
  * Converts goals to a shareable interview question that includes the design's clients and journeys, but not its
  * solution.
  */
 export function goalsToQuestion(design: Design, goals: readonly Goal[]): Question {
-  const journeys = [...design.journeys.values()].map(
-    ({ route: _, keywords: _words, imported: _imported, measurements: _measured, guessed: _guessed, ...journey }) =>
-      journey,
-  );
+  const journeys = [...design.journeys.values()].map(withoutSolution);
   const nodes = [...design.nodes.values()]
     .filter(({ id }) => journeys.some(({ source }) => source === id))
     .map(({ id, kind, name, settings }) => ({ id, kind, ...definedFields({ name, settings }) }));
