@@ -4,8 +4,8 @@ import { designFactsOf } from "#src/analysis/appearance/card-facts.ts";
 import { layoutIcon } from "#src/analysis/appearance/icon-layout.ts";
 import { palettes } from "#src/analysis/appearance/palette.ts";
 import { routeScene } from "#src/analysis/appearance/styled-edges.ts";
-import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { type Box, bottomOf, boxAround, centerOf, moveBox } from "#src/core/design/geometry/box.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { iconBoxOf, iconNameSize } from "#src/core/design/geometry/icon-box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { designName, recordName } from "#src/core/design/names.ts";
@@ -14,6 +14,7 @@ import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
+import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { availableUntilMs } from "#src/editor/ui-store/playback.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
@@ -30,9 +31,9 @@ function boxBelowOutline(box: Box): Box {
 
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
-  const { diagram, report, simulation: run } = session.getState();
+  const { report, simulation: run } = session.getState();
   if (run === null) return;
-  const design = withAllExpanded(diagram, kindDirectory.isContainer);
+  const design = displayedDesign(session);
   const { theme } = preferences.getState().image;
   const svg = renderSvg(design, catalog, report, {
     theme,
@@ -63,6 +64,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
       view: { x, y, width, height },
       nodeBoxes,
       rateNouns: new Map([...nodeBoxes.keys()].map((id) => [id, designFactsOf(design, catalog, id).rateNoun])),
+      shownAs: collapsedViewOf(design).shownAs,
       edges,
       routes: routeScene(scene, catalog),
       palette: palettes[theme],

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulation/request-animator.ts";
 import type { RequestDot } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Position } from "#src/core/design/document.ts";
-import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import { withHidden } from "#src/core/design/geometry/collapsed-view.ts";
 import { labelBoxes } from "#src/core/design/geometry/place-labels.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
@@ -57,17 +57,6 @@ export function PlaybackDots() {
       <canvas ref={element} />
     </div>
   );
-}
-
-/** Gives each hidden item the geometry of the card or line that stands for it. */
-function withHidden<Value>(drawn: ReadonlyMap<string, Value>, { shownAs }: CollapsedView): ReadonlyMap<string, Value> {
-  if (shownAs.size === 0) return drawn;
-  const all = new Map(drawn);
-  for (const [id, shown] of shownAs) {
-    const value = drawn.get(shown);
-    if (value !== undefined) all.set(id, value);
-  }
-  return all;
 }
 
 /** A solid dot is a request in transit or in service. A hollow dot is queued, and a crossed dot has failed. */

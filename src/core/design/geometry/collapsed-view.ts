@@ -31,6 +31,20 @@ export function collapsedViewOf(design: Design): CollapsedView {
   return getOrCreate(views, design, () => buildView(visibleSubset(design)));
 }
 
+/** Gives each hidden item the geometry of the card or line that stands for it. */
+export function withHidden<Value>(
+  drawn: ReadonlyMap<string, Value>,
+  { shownAs }: Pick<CollapsedView, "shownAs">,
+): ReadonlyMap<string, Value> {
+  if (shownAs.size === 0) return drawn;
+  const all = new Map(drawn);
+  for (const [id, shown] of shownAs) {
+    const value = drawn.get(shown);
+    if (value !== undefined) all.set(id, value);
+  }
+  return all;
+}
+
 /** Returns the ID of the component or group that a connection's line ends at while all groups are expanded. */
 function drawnEnd(design: Design, edge: DesignEdge, end: "source" | "target"): string {
   if (edge.groupEnds === undefined) return edge[end];

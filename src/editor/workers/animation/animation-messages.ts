@@ -2,6 +2,7 @@ import type { DiagramPalette } from "#src/analysis/appearance/palette.ts";
 import type { Routes } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box, BoxesById } from "#src/core/design/geometry/box.ts";
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 
 /**
@@ -15,6 +16,7 @@ export interface AnimationRequest {
   readonly nodeBoxes: BoxesById;
   readonly rateNouns: ReadonlyMap<string, "req" | "msg">;
   readonly routes: Routes;
+  readonly shownAs: CollapsedView["shownAs"];
   readonly edges: Design["edges"];
   readonly palette: DiagramPalette;
   readonly run: Pick<SimulationRun, "points" | "eventLog" | "traces">;

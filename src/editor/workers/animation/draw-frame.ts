@@ -4,6 +4,7 @@ import { type LiveNode, liveStateAt, pointAt } from "#src/analysis/metrics/simul
 import { createEdgeLookup, RequestAnimator } from "#src/analysis/metrics/simulation/request-animator.ts";
 import { pointAlong } from "#src/analysis/metrics/simulation/request-dot-position.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { withHidden } from "#src/core/design/geometry/collapsed-view.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
@@ -22,7 +23,9 @@ export function createFrameRenderer(
   request: AnimationRequest,
   speed: number,
 ): (atMs: number) => void {
-  const { background, view, nodeBoxes, routes, palette, run, durationMs } = request;
+  const { background, view, nodeBoxes, palette, run, durationMs } = request;
+  const routes = withHidden(request.routes, request);
+  const dotBoxes = withHidden(nodeBoxes, request);
   const requestPaths = new RequestAnimator(run.traces, createEdgeLookup(request));
   const scale = background.width / view.width;
 
@@ -90,7 +93,7 @@ export function createFrameRenderer(
       drawBar(x - 16, y - 10, 32, 20, palette.over);
       drawText("cut", x, y + 4, palette.panel, "center");
     }
-    for (const { x, y, failed, isWaiting } of requestPaths.dotsAt(atMs, speed, routes, nodeBoxes)) {
+    for (const { x, y, failed, isWaiting } of requestPaths.dotsAt(atMs, speed, routes, dotBoxes)) {
       drawBar(x - 5, y - 5, 10, 10, failed ? palette.over : isWaiting ? palette.near : palette.load);
     }
     context.resetTransform();
