@@ -47,7 +47,6 @@ export interface ExportShape extends ExportElement {
   readonly description: string;
   readonly form: ShapeClass | "note" | "text" | "frame" | "image" | "stroke";
   readonly parent?: string | undefined;
-  readonly isClient?: boolean;
   readonly box: Box;
   /** The item's own position and size, if they differ from `box`, as they do for an icon. */
   readonly itemBox?: Box;
@@ -79,7 +78,6 @@ export function toNodeShape(outlineNode: OutlineNode, box: Box, context: ShapeCo
     key,
     parent,
     box,
-    isClient: form === "person",
     description: type,
   };
   const appearance = drawn && appearanceOf(node, box, drawn, context.design);

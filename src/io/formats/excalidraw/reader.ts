@@ -24,9 +24,7 @@ export const reader: FormatReader = {
         ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."]
         : []),
       ...(rest === undefined
-        ? [
-            "Journeys, requirements, and scenarios are missing. They were stored on the first client, which was deleted.",
-          ]
+        ? ["Journeys, SLOs, scenarios, and views are missing, because no shape that stored them is left."]
         : []),
     ];
     return importCanvas({ ...drawing, title: titleFromFileName(fileName), hasOwners: false, warnings }, kinds);

@@ -5,7 +5,7 @@ import { outlinePolygons } from "#src/core/design/geometry/shape-outline.ts";
 import { parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { definedFields, filterKeys } from "#src/core/util/collections.ts";
-import type { JsonRecord } from "../../import/json-source.ts";
+import { asRecord, asString, type JsonRecord } from "../../import/json-source.ts";
 import { recordOf } from "../apply-style-edits.ts";
 import { toNative } from "../drawing/drawn-style.ts";
 import { anchorOf, buildExportCanvas, type ExportArrow, sidesOf } from "../export-canvas.ts";
@@ -27,10 +27,6 @@ export function writeExcalidraw(requested: ExportInput): string {
   const bound = new Map(shapes.map(({ key }): [string, object[]] => [key, []]));
   for (const { key, source, target } of arrows)
     for (const end of new Set([source, target])) bound.get(end)?.push({ id: key, type: "arrow" });
-  // Excalidraw has no file-level custom data, so the rest of the design file is stored on the first client's shape.
-  // Deleting that shape loses the data, but the design then has no traffic anyway.
-  const fileDataShape = shapes.find(({ isClient }) => isClient) ?? shapes[0];
-  const fileDataOf = (shape: ExportShape): object => (shape === fileDataShape ? { plimsollFile: rest } : {});
   const frames = new Map(shapes.filter(isFrame).map((frame): [ExportShape, object[]] => [frame, []]));
   const unframed: object[] = [];
   // A frame clips its elements, so it gets only those that are entirely inside it.
@@ -40,7 +36,7 @@ export function writeExcalidraw(requested: ExportInput): string {
   };
   for (const shape of shapes.filter((each) => !isFrame(each))) {
     const box = boundingBoxOf([shape.box, shape.badge?.box ?? shape.box, shape.text?.area ?? shape.box]);
-    add(buildShapeElements(shape, bound.get(shape.key) ?? [], fileDataOf(shape)), box);
+    add(buildShapeElements(shape, bound.get(shape.key) ?? []), box);
   }
   for (const arrow of arrows) {
     const bounds = boundingBoxOf(arrow.points.map(pointBox));
@@ -54,16 +50,29 @@ export function writeExcalidraw(requested: ExportInput): string {
         ...element(frame.key, "frame", frame.box, {}),
         name: frame.label,
         roughness: 0,
-        customData: { plimsoll: frame.record, ...fileDataOf(frame) },
+        customData: { plimsoll: frame.record },
       },
     ]),
     ...unframed,
   ];
-  const elements = input.embedDesign ? drawn : drawn.map(withoutCustomData);
+  const elements = input.embedDesign ? withFileData(drawn, boxes, rest) : drawn.map(withoutCustomData);
   const urls = shapes.flatMap(({ url, badge }) => url ?? badge?.url ?? []);
   const files = Object.fromEntries(urls.map(toFile).map((file) => [file.id, file]));
   const appState = { viewBackgroundColor: "#ffffff" };
   return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState, files }, null, 2)}\n`;
+}
+
+/**
+ * Excalidraw has no file-level custom data, so the rest of the design file is stored on two shapes, and survives the
+ * deletion of either. The first and the last are in different frames if any two shapes are.
+ */
+function withFileData(drawn: readonly object[], boxes: BoxesById, plimsollFile: object): readonly object[] {
+  const elements = drawn.map(asRecord);
+  const shapes = elements.filter(({ id }) => boxes.has(asString(id)));
+  const carriers = [shapes[0], shapes.at(-1)];
+  return elements.map((each) =>
+    carriers.includes(each) ? { ...each, customData: { ...asRecord(each["customData"]), plimsollFile } } : each,
+  );
 }
 
 function withoutCustomData(drawn: object): object {
@@ -118,7 +127,7 @@ function canBindText({ form, text, style, box, badge }: ExportShape): boolean {
   return form !== "image" && (style.textOffset ?? text.angle) === undefined && containsBox(box, text.area);
 }
 
-function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileData: object): readonly Box[] {
+function buildShapeElements(shape: ExportShape, arrows: readonly object[]): readonly Box[] {
   const { key, form, box, style, badge } = shape;
   const texts = shape.text ? buildExactTexts(shape) : buildTexts(shape, box, form);
   const [text] = texts;
@@ -141,7 +150,7 @@ function buildShapeElements(shape: ExportShape, arrows: readonly object[], fileD
   const boundElements = [...(isBound ? texts : []).map(({ id, type }) => ({ id, type })), ...arrows];
   const elements = [
     ...polygons.map((polygon, index) => toPiece(polygon, `${key}-outline${index}`)),
-    { ...main, ...definedFields({ link }), boundElements, customData: { plimsoll, ...fileData } },
+    { ...main, ...definedFields({ link }), boundElements, customData: { plimsoll } },
     ...labels,
     ...(badge ? [toPiece(imageElement(`${key}-icon`, badge.box, badge.url), `${key}-icon`)] : []),
   ];
