@@ -48,8 +48,15 @@ export const isExport = ({ shapes, rest }: Pick<ExportedDrawing, "shapes" | "res
 /** Zones can be nested 5,000 deep, and then each one overlaps all the others. */
 const maxExportSteps = 8 * maxSteps;
 
+type OwnedDrawing = Drawing & Pick<ExportedDrawing, "hasOwners">;
+
+/** Returns undefined if the diagram is too dense. */
+export function findElementsWithinBudget(drawing: OwnedDrawing): ReturnType<typeof findElements> | undefined {
+  return new WorkBudget(maxExportSteps).run(() => findElements(drawing));
+}
+
 /** Returns the shapes and arrows to convert. Those that were added in the other tool are read like any drawing. */
-function findElements(drawing: ExportedDrawing) {
+function findElements(drawing: OwnedDrawing) {
   const isFreeArrow = ({ record }: Line): boolean => asRecord(record)["type"] === "arrow";
   const lines = drawing.lines.filter((line) => !isFreeArrow(line));
   const wholes = drawing.shapes.filter(({ record }) => !isPiece(record));
@@ -99,7 +106,7 @@ function readLine(line: Line) {
  * the embedded data supplies everything else.
  */
 export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): DesignReadResult {
-  const elements = new WorkBudget(maxExportSteps).run(() => findElements(drawing));
+  const elements = findElementsWithinBudget(drawing);
   if (elements === undefined) return reject("syntax", tooDenseMessage, "a smaller diagram");
   const { shapes, arrows, freeArrows } = elements;
   const { title, rest, warnings } = drawing;
@@ -311,7 +318,7 @@ function describeRemoval(path: string): string {
 }
 
 /** Assigns IDs. Exported elements keep theirs, and duplicates and new elements get unused IDs. */
-function assignIds(all: readonly ImportedElement[]): ReadonlyMap<string, string> {
+export function assignIds(all: readonly ImportedElement[]): ReadonlyMap<string, string> {
   const uniqueId = createUniqueNamer("-");
   const exportedId = ({ record }: ImportedElement) => asString(asRecord(record)["id"]);
   const firsts = keyBy(all.toReversed(), exportedId);
@@ -334,7 +341,7 @@ function isSameLabel(displayed: string, stored: unknown): boolean {
 }
 
 /** Returns the Plimsoll data stored on an imported shape, with its name updated if it was renamed in the other tool. */
-function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): JsonRecord {
+export function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): JsonRecord {
   const fields = asRecord(record);
   if (isSameLabel(name, fields["name"] ?? fallbackName) || isSameLabel(name, fields["name"])) return fields;
   const rows = name

@@ -5,6 +5,7 @@ import { catchReadError } from "../../import/read-error.ts";
 import { titleFromFileName } from "../../text-syntax/open-text.ts";
 import type { FormatReader } from "../format-reader.ts";
 import { importCanvas, isExport } from "../import-canvas.ts";
+import { mergePages } from "./merge-pages.ts";
 import { parsePages } from "./parse-pages.ts";
 import { readDrawing } from "./read-drawing.ts";
 
@@ -20,12 +21,9 @@ export const reader: FormatReader = {
     const drawing = page && readDrawing(page);
     if (drawing === undefined || !isExport(drawing)) return null;
     const { design } = asRecord(drawing.rest);
-    if (design) {
-      const message = "The file shows one view, so the whole design was restored without any edits from draw.io.";
-      return { ...readDesignValue(design, kinds), notes: [{ path: "$", message }] };
-    }
-    const warnings =
-      pages.length > 1 ? [`The page “${page?.name}” contains the design. Edits on other pages aren't imported.`] : [];
-    return importCanvas({ ...drawing, title: titleFromFileName(fileName), hasOwners: true, warnings }, kinds);
+    // A file of one view has the whole design in its root.
+    if (design) return mergePages(readDesignValue(design, kinds), pages, undefined, kinds);
+    const main = { ...drawing, title: titleFromFileName(fileName), hasOwners: true, warnings: [] };
+    return mergePages(importCanvas(main, kinds), pages, page, kinds);
   },
 };

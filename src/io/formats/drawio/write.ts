@@ -6,7 +6,9 @@ import type { Side } from "#src/core/design/style/style.ts";
 import { parseNote } from "#src/core/design/text/markdown.ts";
 import { linkedViewId, parseWebLink } from "#src/core/design/text/parse-link.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { valueOrNull } from "#src/core/util/result.ts";
 import { allDiagrams } from "../../all-diagrams.ts";
+import { catchReadError } from "../../import/read-error.ts";
 import { escapeXml, num } from "../../svg/svg-text.ts";
 import { diagramName } from "../../svg/view-labels.ts";
 import { recordOf } from "../apply-style-edits.ts";
@@ -17,7 +19,9 @@ import { type ExportShape, fillOf, inkOf, splitText } from "../export-shapes.ts"
 import { pieceRecord } from "../exported-piece.ts";
 import type { ExportInput } from "../formats.ts";
 import { withEmbeddedDesign } from "../with-embedded-design.ts";
+import { layoutAttribute, layoutChecksum } from "./layout-checksum.ts";
 import { toNoteHtml, toRunsHtml } from "./note-html.ts";
+import { parsePages } from "./parse-pages.ts";
 import { baseSpacing } from "./place-label.ts";
 import { toStrokeStyle } from "./read-stroke.ts";
 import { outlines, parseStyle, readStyle, styleTable } from "./style-table.ts";
@@ -135,14 +139,21 @@ function writePage(input: ExportInput, index: number, pages: readonly Design[]):
   const title = views.size > 0 ? diagramName(input.design) : name;
   const page: Page = { boxes, pages, dataOf: (record) => (input.embedDesign ? JSON.stringify(record) : undefined) };
   const rootData = index === 0 ? page.dataOf(shown ? { design: designToValue(shown.main) } : rest) : undefined;
-  return [
+  const xml = [
     `<diagram id="${pageId(index)}" name="${escapeAttribute(title)}"><mxGraphModel page="0"><root>`,
-    rootData === undefined ? '<mxCell id="0"/>' : object("0", "", "", rootData, "<mxCell/>"),
+    input.embedDesign ? object("0", "", "", rootData, "<mxCell/>") : '<mxCell id="0"/>',
     '<mxCell id="1" parent="0"/>',
     ...shapes.flatMap((shape) => [writeShape(shape, page), ...writeBadge(shape, page)]),
     ...arrows.map((arrow) => writeArrow(arrow, page)),
     "</root></mxGraphModel></diagram>",
   ].join("\n");
+  return input.embedDesign && shown ? withLayoutChecksum(xml) : xml;
+}
+
+/** A page that's too large to parse can't be imported either, so it needs no checksum. */
+function withLayoutChecksum(xml: string): string {
+  const [page] = valueOrNull(catchReadError(() => parsePages(`<mxfile>${xml}</mxfile>`))) ?? [];
+  return page ? xml.replace('<object id="0"', `$& ${layoutAttribute}="${layoutChecksum(page)}"`) : xml;
 }
 
 function writeVertex(style: string, parent: string, { x, y, width, height }: Box, origin: Position): string {
