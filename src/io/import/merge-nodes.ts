@@ -3,7 +3,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ancestorsOf, journeySources } from "#src/core/design/queries.ts";
-import { excluding, idsOf } from "#src/core/util/collections.ts";
+import { excluding, groupBy, idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import { type BuiltNode, fitDescription, type Layer } from "./build-nodes.ts";
@@ -20,7 +20,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
   const { current, matches, rows, isMeasured } = layer;
   const nodes = new Map(current.nodes);
   const design = { ...current, nodes };
-  const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
+  const removedKeys = findRemovedKeys(layer, built, isOwn);
   const links = linkedKeys(layer);
   const { pages, missingInputs = [] } = layer.graph;
   const page = pages?.names[pages.selected]?.slice(0, 200);
@@ -30,7 +30,10 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
   const missing = excluding(missingInputs, rows.lostInputs).slice(0, 20);
   const [listingKey] = missing.length > 0 ? built.keys() : [];
   for (const [key, { component, node: declared }] of built) {
-    const node = declared.parent === undefined || nodes.has(declared.parent) ? declared : omit(declared, "parent");
+    const mine = matches.get(key);
+    // A member's import history keeps a deleted group, so that later updates leave the group out too.
+    const keepsParent = nodes.has(declared.parent ?? "") || wasImportedIn(mine, declared.parent, isOwn);
+    const node = keepsParent ? declared : omit(declared, "parent");
     const linked = [...(links.get(key) ?? [])];
     const context = {
       ...(linked.length > 0 && { linked }),
@@ -39,14 +42,13 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
       ...(key === listingKey && { missing }),
     };
     const provenance = (facts = factsOf(node)) => ({ from: node.from ?? "", imported: { ...facts, ...context } });
-    const mine = matches.get(key);
     const row = {
       id: key,
       title: mine?.name ?? node.name ?? "",
       at: component.at,
     };
     if (mine === undefined) {
-      const wasRemoved = (knownKeys.has(key) || knownKeys.has(maskOf(key))) && component.skipped === undefined;
+      const wasRemoved = removedKeys.has(key) && component.skipped === undefined;
       const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
       if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
         nodes.set(node.id, { ...withStyle(node, component.style), ...provenance() });
@@ -61,6 +63,32 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     nodes.set(mine.id, follows ? { ...merged, ...provenance(facts) } : merged);
   }
   return isMeasured ? design : removeMissing(design, built, layer, isOwn);
+}
+
+/**
+ * Returns the keys of the components that an earlier import had and the design lacks. Only a former neighbor or member
+ * records one, so any other looks new.
+ */
+function findRemovedKeys(layer: Layer, built: ReadonlyMap<string, BuiltNode>, isOwn: IsOwn): ReadonlySet<string> {
+  const { current, matches } = layer;
+  const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
+  const membersByGroup = groupBy([...built.keys()], (key) => built.get(key)?.node.parent);
+  const removed = new Set<string>();
+  // In reverse, members precede their groups.
+  for (const [key, { node }] of [...built].reverse()) {
+    if (matches.has(key)) continue;
+    const members = membersByGroup.get(node.id) ?? [];
+    const wasLinked = knownKeys.has(key) || knownKeys.has(maskOf(key));
+    const hadMember = members.some((member) => wasImportedIn(matches.get(member), node.id, isOwn));
+    const hasOnlyRemoved = members.length > 0 && members.every((member) => removed.has(member));
+    if (wasLinked || hadMember || hasOnlyRemoved) removed.add(key);
+  }
+  return removed;
+}
+
+function wasImportedIn(node: DesignNode | undefined, groupId: string | undefined, isOwn: IsOwn): boolean {
+  const parent = node && isOwn(node) ? node.imported?.["parent"] : undefined;
+  return parent !== undefined && groupId !== undefined && maskOf(parent) === maskOf(groupId);
 }
 
 function linkedKeys({ graph: { components, connections } }: Layer): ReadonlyMap<string, ReadonlySet<string>> {

@@ -10,6 +10,7 @@ import { openFile } from "#tests/support/io/open-one-file.ts";
 import { publicAccess } from "./evidence.ts";
 import type { ImportPreview } from "./import-preview.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
+import { maskImportHistory } from "./mask-import-history.ts";
 import { matchesDesign } from "./update-design.ts";
 
 const api = (instances: number) => ({ access: publicAccess("port 80"), sizes: { instances } });
@@ -61,6 +62,24 @@ test("doesn't restore a component or connection that the user deleted", () => {
     "not added cache: You left it out earlier",
     "not added api → db: You left it out earlier",
   ]);
+});
+
+test.each([
+  ["without its members", ["data"], ["api", "db", "users"]],
+  ["with its members", ["data", "db"], ["api", "users"]],
+])("doesn't restore a group that the user deleted %s", (_, ids, remaining) => {
+  const graph = graphOf({ api: api(2), data: { isGroup: true }, db: { parent: "data" } }, "api > db");
+  const removed = removeItems(importGraph(graph, { readsPerSecond: 100 }).design, { ids, children: "lift" });
+  if (!removed.ok) throw new Error(JSON.stringify(removed.problem));
+  const updated = importGraph(graph, {}, maskImportHistory(removed.value)).design;
+  const { design, preview } = importGraph(graph, {}, updated);
+  expect([...design.nodes.keys()]).toEqual(remaining);
+  expect(listChanges(preview)).toContain("not added data: You left it out earlier");
+});
+
+test("adds a group that's new in the source around existing components", () => {
+  const graph = graphOf({ api: api(2), data: { isGroup: true }, db: { parent: "data" } }, "api > db");
+  expect(importGraph(graph, {}, imported).design.nodes.get("db")?.parent).toBe("data");
 });
 
 test("keeps a removed component that the user changed, with its connection", () => {
