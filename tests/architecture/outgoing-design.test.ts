@@ -11,6 +11,7 @@ const localWriters = [
   "src/features/backup/model/read-backup.ts",
   "src/features/interview/model/recording/recording.ts",
   "src/io/files/read-files.ts",
+  "src/io/formats/drawio/merge-pages.ts",
   "src/io/live-text/restore-items.ts",
 ];
 
