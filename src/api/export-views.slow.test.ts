@@ -49,15 +49,24 @@ test("a collapsed group counts the traffic from outside the view", () => {
   expect(drawDesign({ ...model, views: indexById([view]) }, { view: "v" })).toMatch(/100\sreq\/s in/);
 });
 
-test("a view names a hidden bottleneck, and a group's card counts its hidden members and held-back demand", () => {
+test("a view mentions a hidden bottleneck without its name, and a group's card counts its hidden members and held-back demand", () => {
   const overloaded = sketchFrom(
     "Shoppers (client) 90000/s -> Front (service) x1 -> Cart (service)\nBackend { Cart -> Store }",
   );
   const view: View = { id: "v", members: ["cart"], nodes: [{ id: "backend", collapsed: true }] };
   const svg = drawDesign({ ...overloaded, views: indexById([view]) }, { view: "v" });
-  expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/hidden\s+bottleneck:\s+Front/);
+  expect(svg.replace(/\s*<.*?>\s*/g, " ")).toMatch(/bottleneck\s+is\s+outside\s+this\s+view/);
+  expect(svg).not.toContain("Front");
   expect(svg).toMatch(/1 of 2\scomponents/);
   expect(svg).toMatch(/90(?:,000|k)\sreq\/s in/);
+});
+
+test("a view doesn't name a hidden component that a card waits for", () => {
+  const blocked = sketchFrom("users writes 400/s -> sqs -> worker -> ses (limit 14/s)");
+  const drawView = (members: string[]) =>
+    drawDesign({ ...blocked, views: indexById([{ id: "v", members }]) }, { view: "v", allNumbers: true });
+  expect(drawView(["worker", "amazon-ses"])).toMatch(/waits for Amazon/i);
+  expect(drawView(["worker"])).not.toContain("Amazon");
 });
 
 test("finds a view by name or ID in any letter case, and lists the choices otherwise", () => {

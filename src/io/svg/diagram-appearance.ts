@@ -123,6 +123,8 @@ export function diagramAppearance(
   const limits = hasLimit
     ? limitMarksOf(design, fullReport, firstLimitOf(design.shown?.main ?? design, fullReport))
     : null;
+  const nameIfShown = (id: string): string | undefined =>
+    design.shown?.hidden.has(id) ? undefined : nodeName(design, id);
   const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
     const { id } = node;
     const metrics = index.nodes.get(id);
@@ -133,7 +135,7 @@ export function diagramAppearance(
         : cardAppearance(node, kind, {
             facts: designFactsOf(design, catalog, id),
             metrics,
-            blockerName: metrics?.blockedBy && nodeName(design, metrics.blockedBy),
+            blockerName: metrics?.blockedBy && nameIfShown(metrics.blockedBy),
             reportFacts: fullReport === null ? undefined : reportFactsOf(fullReport, id),
             limit: limits?.get(id),
           });

@@ -6,7 +6,7 @@ import { loadStateOf } from "#src/analysis/metrics/text/utilization-text.ts";
 import { questionTitle } from "#src/analysis/what-if/saved-questions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { nodeName, recordName } from "#src/core/design/names.ts";
+import { recordName } from "#src/core/design/names.ts";
 import { mainViewName, visibleSubset } from "#src/core/design/views/view.ts";
 import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -19,13 +19,13 @@ export const diagramName = ({ shown }: Design): string => (shown ? recordName(sh
 
 const componentCount = ({ nodes }: Design): number => [...nodes.values()].filter((node) => !isGroup(node)).length;
 
-/** Such as "7 of 29 components", so that readers don't take a view for the whole design. Also names a hidden bottleneck. */
+/** Such as "7 of 29 components", so that readers don't take a view for the whole design. It names nothing hidden. */
 export function viewExtent(diagram: Design, report: DiagramMetrics | null): string {
   const shown = formatCount(componentCount(visibleSubset(diagram)));
   const worst = report && "risks" in report && findById(report.nodes, bottleneckOf(report));
   // A lightly loaded bottleneck isn't marked in the main diagram either.
   const isMissed = worst && diagram.shown?.hidden.has(worst.id) && loadStateOf(worst) !== "ok";
-  const note = isMissed ? ` (hidden bottleneck: ${nodeName(diagram, worst.id)})` : "";
+  const note = isMissed ? " (the bottleneck is outside this view)" : "";
   return `${shown} of ${formatQuantity(componentCount(diagram), "component")}${note}`;
 }
 
