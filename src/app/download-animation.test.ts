@@ -29,6 +29,7 @@ test("an animation keeps a collapsed group collapsed", async () => {
   const svg = vi.mocked(rasterize).mock.lastCall?.[0];
   expect(svg).toContain("eu-west");
   expect(svg).not.toMatch(/>[^<]*(osprey|heron)/i);
+  expect(svg).not.toContain("req/s");
   const request = vi.mocked(renderAnimation).mock.lastCall?.[0];
   expect([...(request?.nodeBoxes.keys() ?? [])].sort()).toEqual(["api", group, "users"]);
   expect(request?.shownAs.get("osprey")).toBe(group);

@@ -160,7 +160,7 @@ export function diagramAppearance(
       group,
       groups,
       catalog,
-      enteringRate(design, groups, catalog, group.id, rateOf),
+      hasBlankMetrics ? null : enteringRate(design, groups, catalog, group.id, rateOf),
       (node, kind) => ({
         card: cardOf(node, kind),
         utilization: index.nodes.get(node.id)?.demandUtilization ?? 0,

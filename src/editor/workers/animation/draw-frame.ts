@@ -26,6 +26,8 @@ export function createFrameRenderer(
   const { background, view, nodeBoxes, palette, run, durationMs } = request;
   const routes = withHidden(request.routes, request);
   const dotBoxes = withHidden(nodeBoxes, request);
+  // The simulation has no metrics for a group, because requests go to its members.
+  const collapsedGroups = new Set(request.shownAs.values());
   const requestPaths = new RequestAnimator(run.traces, createEdgeLookup(request));
   const scale = background.width / view.width;
 
@@ -87,7 +89,7 @@ export function createFrameRenderer(
     context.setTransform(scale, 0, 0, scale, -view.x * scale, -view.y * scale);
     for (const [id, box] of nodeBoxes) {
       const live = nodes.get(id);
-      if (live !== undefined) drawNode(id, box, live);
+      if (live !== undefined && !collapsedGroups.has(id)) drawNode(id, box, live);
     }
     for (const { x, y } of [...cutEdges].flatMap((id) => pointAlong(routes.get(id)?.points ?? [], 0.5) ?? [])) {
       drawBar(x - 16, y - 10, 32, 20, palette.over);
