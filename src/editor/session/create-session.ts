@@ -163,7 +163,8 @@ export function createSession(options: SessionOptions): Session {
   function checkEditable(): boolean {
     const { saveState } = getState();
     if (!saver.isReadOnly() || saveState.state === "lent") return true;
-    notify("problem", saveState.state === "read-only" ? saveState.message : "This design is read-only.");
+    // An error would stay on screen after the design becomes editable.
+    notify("info", saveState.state === "read-only" ? saveState.message : "This design is read-only.");
     return false;
   }
 
