@@ -33,7 +33,7 @@ export function useVersionHistory(
         group: "design",
         shortcuts: ["Shift+H"],
         isLowPriority: true,
-        keywords: ["history", "restore", "bring back", "compare", "snapshot", "changes"],
+        keywords: ["history", "name this version", "restore", "bring back", "compare", "snapshot", "changes"],
         disabledReason: findDisabledReason,
         run: () => void show(),
       },

@@ -79,7 +79,7 @@ export const searchTerms: readonly SearchTerms[] = [
   { label: "Rename", synonyms: "rename" },
   { label: "Group", synonyms: "group" },
   { label: "Copy", synonyms: "copy & paste" },
-  { label: "Version history", synonyms: "history, versions, diff, previous version" },
+  { label: "Version history", synonyms: "history, versions, diff, previous version, name this version" },
   { label: "Back up all designs", synonyms: "backup, backups" },
   { label: "Share", synonyms: "share, sharing" },
   { label: "Collaborate", synonyms: "collaborate, collaboration, invite, invite teammates" },
