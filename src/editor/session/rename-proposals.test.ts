@@ -50,3 +50,22 @@ test("a proposal's name loses a deleted component, and stays unique", () => {
   session.run("Delete", removeItems, { ids: [idOf("API"), id] });
   expect(names()).toEqual(["Scale a deleted component", "Scale a deleted component 2"]);
 });
+
+test("a component that a proposal adds loses the former name of its neighbor", () => {
+  const { session, state } = openEditableSession(design);
+  const id = idOf("Billing API");
+  const nodes = new Map(design.nodes).set("added", { id: "added", kind: "cache", name: "Billing API cache" });
+  const edges = new Map(design.edges).set("read", { id: "read", source: id, target: "added" });
+  session.keepAsProposal("Plan", { ...design, nodes, edges });
+
+  function nameAfter(edit: () => void) {
+    session.openProposal(null);
+    edit();
+    session.openProposal("plan");
+    return state().design.nodes.get("added")?.name;
+  }
+
+  expect(nameAfter(() => session.run("Rename", renameNode, { id, name: "Ledger" }))).toBe("Ledger cache");
+  expect(nameAfter(() => session.run("Delete", removeItems, { ids: [id] }))).toBe("cache");
+  expect(nameAfter(session.undo)).toBe("Ledger cache");
+});

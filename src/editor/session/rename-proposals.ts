@@ -1,21 +1,34 @@
 import { newProposalName } from "#src/analysis/proposals/proposal-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { RecordChange } from "#src/core/design/change.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { renameProposalWithBlock } from "#src/io/text-syntax/proposals/rename-proposal-with-block.ts";
 
 const deletedComponent = "a deleted component";
 
 /**
- * Updates the components that proposals are named after, as in "Add 2 replicas to Orders DB". Only a component that the
- * proposal changes counts, because a name such as "Cache" is also an ordinary word.
+ * Updates the names that a proposal took from a component, such as "Add a cache to Orders DB" and "Orders DB cache".
+ * Only a component that the proposal changes counts, because a name such as "Cache" is also an ordinary word.
  */
 export function renameProposals(before: Design, after: Design): Design {
   if (before.nodes === after.nodes) return after;
   let design = after;
   for (const proposal of after.proposals.values()) {
-    const wanted = withCurrentNames(before, after, proposal);
+    const newNames = findNewNames(before, after, proposal);
+    if (newNames.size === 0) continue;
+    // All names are matched, so that renaming "API" leaves "Billing API" as it is.
+    const mentions = mentionsOf([...before.nodes.values()].map(recordName));
+    const update = (text: string, ifDeleted: string): string =>
+      text.replace(mentions, (name) => (newNames.has(name) ? (newNames.get(name) ?? ifDeleted) : name));
+
+    // A replacement can have the same name as the component that it replaces, and then the name is its own.
+    const updated = renameAddedNodes(proposal, (name) => (newNames.has(name) ? name : update(name, "").trim() || name));
+    design = { ...design, proposals: new Map(design.proposals).set(proposal.id, updated) };
+    const wanted = update(proposal.name, deletedComponent);
     if (wanted === proposal.name) continue;
     const name = newProposalName(design, wanted, proposal.id);
     design = valueOrNull(renameProposalWithBlock(design, { id: proposal.id, name })) ?? design;
@@ -23,26 +36,34 @@ export function renameProposals(before: Design, after: Design): Design {
   return design;
 }
 
-function withCurrentNames(before: Design, after: Design, proposal: Proposal): string {
-  const changed = changedNodeIds(proposal);
-  const nodes = [...before.nodes.values()];
-  const replacements = new Map<string, string>();
-  for (const node of nodes.filter(({ id }) => changed.has(id))) {
+/** Maps each former name to the current one, or to null if the component was deleted. */
+function findNewNames(before: Design, after: Design, proposal: Proposal): ReadonlyMap<string, string | null> {
+  const newNames = new Map<string, string | null>();
+  for (const node of lookUpAll(before.nodes, changedNodeIds(proposal))) {
     const current = after.nodes.get(node.id);
-    const name = current === undefined ? deletedComponent : recordName(current);
-    if (name !== recordName(node)) replacements.set(recordName(node), name);
+    const name = current === undefined ? null : recordName(current);
+    if (name !== recordName(node)) newNames.set(recordName(node), name);
   }
-  if (replacements.size === 0) return proposal.name;
-  // All names are matched, so that renaming "API" leaves "Billing API" as it is.
-  const mentions = mentionsOf(nodes.map(recordName));
-  return proposal.name.replace(mentions, (name) => replacements.get(name) ?? name);
+  return newNames;
+}
+
+function renameAddedNodes(proposal: Proposal, update: (name: string) => string): Proposal {
+  const { nodes } = proposal.change;
+  if (nodes === undefined) return proposal;
+  const records = nodes.records.map((record): RecordChange<DesignNode> => {
+    const { before, after } = record;
+    if (before !== undefined || after?.name === undefined) return record;
+    const name = update(after.name).slice(0, limits.labelLength);
+    return name === after.name ? record : { ...record, after: { ...after, name } };
+  });
+  return { ...proposal, change: { ...proposal.change, nodes: { ...nodes, records } } };
 }
 
 /** Includes the ends of the connections that the proposal changes. */
-function changedNodeIds({ change }: Proposal): ReadonlySet<string> {
+function changedNodeIds({ change }: Proposal): readonly string[] {
   const nodeIds = (change.nodes?.records ?? []).map(({ id }) => id);
   const edges = (change.edges?.records ?? []).flatMap(({ before, after }) => after ?? before ?? []);
-  return new Set([...nodeIds, ...edges.flatMap(({ source, target }) => [source, target])]);
+  return [...nodeIds, ...edges.flatMap(({ source, target }) => [source, target])];
 }
 
 /** Matches any of the names as whole words, longest first. */
