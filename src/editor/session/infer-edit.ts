@@ -3,7 +3,7 @@ import { applyChange, type Change } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { renameProposals } from "./rename-proposals.ts";
+import { renameProposals } from "#src/io/text-syntax/proposals/rename-proposals.ts";
 
 export function inferEdit(
   before: Design,

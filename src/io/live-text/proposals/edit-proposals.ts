@@ -14,6 +14,7 @@ import { succeed, valueOrNull } from "#src/core/util/result.ts";
 import { formatTextError } from "../../text-syntax/parsed-text.ts";
 import { type Applied, applyBlock, failAt, headerOf, type Outcome } from "../../text-syntax/proposals/apply-block.ts";
 import { exactKeyword } from "../../text-syntax/proposals/parse-block.ts";
+import { renameProposals } from "../../text-syntax/proposals/rename-proposals.ts";
 import { restoredNote } from "../restore-items.ts";
 import type { TextEdit, TextEditOptions } from "../text-view.ts";
 import { restoreLines } from "./restore-lines.ts";
@@ -53,7 +54,9 @@ export function editProposals(edit: BlockEdit): TextEdit {
     const old = earlier[index];
     const proposal = proposalOf(old);
     if (proposal && old?.source === piece.source && !readsAll) {
-      const updated = isOutdated(piece, proposal, base, edited) ? updatePiece(design, proposal, piece, base) : piece;
+      if (!isLiteral) design = followRenames(base, design, proposal);
+      const renamed = design.proposals.get(proposal.id) ?? proposal;
+      const updated = isOutdated(piece, proposal, base, edited) ? updatePiece(design, renamed, piece, base) : piece;
       storedPieces.push(updated);
       return updated;
     }
@@ -77,6 +80,12 @@ export function editProposals(edit: BlockEdit): TextEdit {
   const { text: _wording, ...change } = diffDesigns(base, worded);
   const visibleText = isProposal ? current.storedText : text;
   return { design: visibleText === shownText && isEmpty(change) ? base : worded, view };
+}
+
+/** Ignores deleted components, because a line that's cut often returns. */
+function followRenames(base: Design, design: Design, proposal: Proposal): Design {
+  const withDeleted: Design = { ...design, nodes: new Map([...base.nodes, ...design.nodes]) };
+  return { ...design, proposals: renameProposals(base, withDeleted, [proposal]).proposals };
 }
 
 /** Returns the shown block that each typed block replaces. One with a new name replaces one whose name is gone. */

@@ -6,7 +6,7 @@ import { recordName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { lookUpAll } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
-import { renameProposalWithBlock } from "#src/io/text-syntax/proposals/rename-proposal-with-block.ts";
+import { renameProposalWithBlock } from "./rename-proposal-with-block.ts";
 
 const deletedComponent = "a deleted component";
 
@@ -14,10 +14,14 @@ const deletedComponent = "a deleted component";
  * Updates the names that a proposal took from a component, such as "Add a cache to Orders DB" and "Orders DB cache".
  * Only a component that the proposal changes counts, because a name such as "Cache" is also an ordinary word.
  */
-export function renameProposals(before: Design, after: Design): Design {
+export function renameProposals(
+  before: Design,
+  after: Design,
+  proposals: Iterable<Proposal> = after.proposals.values(),
+): Design {
   if (before.nodes === after.nodes) return after;
   let design = after;
-  for (const proposal of after.proposals.values()) {
+  for (const proposal of proposals) {
     const newNames = findNewNames(before, after, proposal);
     if (newNames.size === 0) continue;
     // All names are matched, so that renaming "API" leaves "Billing API" as it is.
