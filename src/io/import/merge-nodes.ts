@@ -13,6 +13,7 @@ import { mergeFacts } from "./merge-facts.ts";
 import { userRoutedEdgeIds } from "./merge-routes.ts";
 import { factsOf, hasUserValues, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 import { findAbsent, type IsOwn } from "./source-files.ts";
+import { listedKeysOf, storeListing } from "./source-listing.ts";
 import { withStyle } from "./with-style.ts";
 
 /** Adds, changes, and removes the design's components as the source requires. */
@@ -29,6 +30,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
   rows.lostInputs = missingInputs.filter((name) => earlier.length > 0 && !earlier.includes(name));
   const missing = excluding(missingInputs, rows.lostInputs).slice(0, 20);
   const [listingKey] = missing.length > 0 ? built.keys() : [];
+  const importedIds: string[] = [];
   for (const [key, { component, node: declared }] of built) {
     const mine = matches.get(key);
     // A member's import history keeps a deleted group, so that later updates leave the group out too.
@@ -50,8 +52,10 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     if (mine === undefined) {
       const wasRemoved = removedKeys.has(key) && component.skipped === undefined;
       const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
-      if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
+      if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved)) {
         nodes.set(node.id, { ...withStyle(node, component.style), ...provenance() });
+        importedIds.push(node.id);
+      }
       continue;
     }
     const base = isOwn(mine) && (!isMeasured || parseOrigin(mine)?.key === key) ? importedFactsOf(mine) : null;
@@ -61,27 +65,33 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     // Traces only measure a component, and another file's component keeps following that file.
     const follows = base !== null || (mine.from === undefined && !isMeasured);
     nodes.set(mine.id, follows ? { ...merged, ...provenance(facts) } : merged);
+    if (follows) importedIds.push(mine.id);
   }
+  const sourceKeys = [...built].flatMap(([key, { component }]) => (component.skipped === undefined ? key : []));
+  storeListing(nodes, importedIds, sourceKeys);
   return isMeasured ? design : removeMissing(design, built, layer, isOwn);
 }
 
 /**
- * Returns the keys of the components that an earlier import had and the design lacks. Only a former neighbor or member
- * records one, so any other looks new.
+ * Returns the keys of the components that an earlier import had and the design lacks. If the user deleted every
+ * holder of the listing, a former neighbor or member still records one.
  */
 function findRemovedKeys(layer: Layer, built: ReadonlyMap<string, BuiltNode>, isOwn: IsOwn): ReadonlySet<string> {
   const { current, matches } = layer;
-  const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
+  const linked = [...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf);
+  // A component that left the source has an outdated listing.
+  const listed = [...matches.values()].filter(isOwn).flatMap(listedKeysOf);
+  const knownKeys = new Set([...linked, ...listed]);
   const membersByGroup = groupBy([...built.keys()], (key) => built.get(key)?.node.parent);
   const removed = new Set<string>();
   // In reverse, members precede their groups.
   for (const [key, { node }] of [...built].reverse()) {
     if (matches.has(key)) continue;
     const members = membersByGroup.get(node.id) ?? [];
-    const wasLinked = knownKeys.has(key) || knownKeys.has(maskOf(key));
+    const wasKnown = knownKeys.has(key) || knownKeys.has(maskOf(key));
     const hadMember = members.some((member) => wasImportedIn(matches.get(member), node.id, isOwn));
     const hasOnlyRemoved = members.length > 0 && members.every((member) => removed.has(member));
-    if (wasLinked || hadMember || hasOnlyRemoved) removed.add(key);
+    if (wasKnown || hadMember || hasOnlyRemoved) removed.add(key);
   }
   return removed;
 }

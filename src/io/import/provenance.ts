@@ -1,7 +1,7 @@
 import type { DesignEdge, DesignNode, JsonValue, Provenance, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields, hasKeys } from "#src/core/util/collections.ts";
+import { definedFields, filterKeys, hasKeys } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { SourceLocation } from "./imported-graph.ts";
 
@@ -17,6 +17,9 @@ export const importedFields: readonly string[] = [
   "parent",
   "drawnOnly",
 ];
+
+/** The entries of `imported` that describe the import, and aren't facts. */
+const contextKeys: readonly string[] = ["linked", "listing", "page", "missing", "rationale"];
 
 /** Returns the value of `from`. A path outside the imported folder is shortened, because it can name the user. */
 export function formatOrigin(key: string, at: SourceLocation | undefined, mainFile: string): string {
@@ -39,8 +42,7 @@ export function factsOf(item: Item): Settings {
 
 /** Returns the facts as the source last set them. */
 export function importedFactsOf({ imported = {} }: Provenance): Settings {
-  const { linked: _, page: __, missing: ___, rationale: ____, ...facts } = imported;
-  return facts;
+  return filterKeys(imported, (key) => !contextKeys.includes(key));
 }
 
 /** Returns true if an item has a value that its source didn't give it. */

@@ -77,6 +77,33 @@ test.each([
   expect(listChanges(preview)).toContain("not added data: You left it out earlier");
 });
 
+test.each([[["cron"]], [["jobs", "worker"]], [["api", "db", "cron"]]])(
+  "doesn't restore %s, although no neighbor remains",
+  (ids) => {
+    const components = { api: api(2), db: {}, cron: {}, jobs: {}, worker: {}, mail: {} };
+    const calls = ["api > db", "jobs > worker"];
+    const removed = removeItems(importGraph(graphOf(components, ...calls), { readsPerSecond: 100 }).design, { ids });
+    if (!removed.ok) throw new Error(JSON.stringify(removed.problem));
+    const next = graphOf({ ...components, audit: {} }, ...calls);
+    const once = importGraph(next, {}, maskImportHistory(removed.value)).design;
+    const { nodes } = importGraph(next, {}, once).design;
+    expect(ids.filter((id) => nodes.has(id))).toEqual([]);
+    expect(nodes.has("audit")).toBe(true);
+  },
+);
+
+test("the listing of a large source fits in a design file", () => {
+  const components = Object.fromEntries(Array.from({ length: 600 }, (_, index) => [`svc${index}`, {}]));
+  const text = printDesignFile(importGraph(graphOf(components), {}).design);
+  expect(openFile("a.plimsoll.json", new TextEncoder().encode(text), kindDirectory).ok).toBe(true);
+});
+
+test("adds a component that leaves the source and returns", () => {
+  const without = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, imported).design;
+  expect(without.nodes.has("cache")).toBe(false);
+  expect(importGraph(shop(2), {}, without).design.nodes.has("cache")).toBe(true);
+});
+
 test("adds a group that's new in the source around existing components", () => {
   const graph = graphOf({ api: api(2), data: { isGroup: true }, db: { parent: "data" } }, "api > db");
   expect(importGraph(graph, {}, imported).design.nodes.get("db")?.parent).toBe("data");
