@@ -12,7 +12,7 @@ import { membersOf } from "#src/analysis/remedies/remedy.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyLabel, nodeName } from "#src/core/design/names.ts";
-import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatMultiple,
@@ -179,7 +179,7 @@ function formatSizeTable(today: Design, plan: ScalingPlan): readonly string[] {
   const ranges = steps
     .flatMap(({ sizes }, column) => sizes.map((size) => ({ ...size, column })))
     .sort(ascending(({ node }) => ids.indexOf(node)));
-  const bySize = groupBy(ranges, ({ node, type, nouns }) => `${node} ${type} ${nouns}`);
+  const bySize = Map.groupBy(ranges, ({ node, type, nouns }) => `${node} ${type} ${nouns}`);
   const rows = [...bySize.values()].flatMap(([first, ...later]) => {
     if (first === undefined) return [];
     const { node, type, nouns, before, machines } = first;

@@ -1,5 +1,4 @@
 import type { Command, Option } from "commander";
-import { groupBy } from "#src/core/util/collections.ts";
 import { codeBlock } from "./pages.ts";
 
 type Entry = readonly [term: string, description: string];
@@ -29,7 +28,7 @@ export function formatCommandReference(program: Command): string {
     ...command.registeredArguments.map((argument): Entry => [argument.name(), help.argumentDescription(argument)]),
     ...optionsOf(command).map(optionEntry),
   ];
-  const repeats = [...groupBy(commands.flatMap(entriesOf), String).values()].filter(({ length }) => length > 1);
+  const repeats = [...Map.groupBy(commands.flatMap(entriesOf), String).values()].filter(({ length }) => length > 1);
   // If a term has several descriptions, the most common one comes last and wins.
   const shared = new Map(repeats.sort((a, b) => a.length - b.length).flat());
   const isShared = ([term, description]: Entry) => shared.get(term) === description;

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { groupBy, maxBy } from "#src/core/util/collections.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { anchorOf } from "#src/editor/manual/load-manual-page.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 import { formatTable, inlineCode } from "./pages.ts";
@@ -37,7 +37,7 @@ const formatSettings = (settings: readonly SettingField[]): string =>
   );
 
 const mostCommon = (uses: readonly SettingField[], format: (field: SettingField) => string): readonly SettingField[] =>
-  maxBy([...groupBy(uses, format).values()], ({ length }) => length) ?? [];
+  maxBy([...Map.groupBy(uses, format).values()], ({ length }) => length) ?? [];
 
 /** These defaults characterize a type, so each type lists its own. */
 const alwaysListed = new Set(["concurrency", "capacityPerSecond", "latencyMs"]);
@@ -65,7 +65,7 @@ function groupOf({ name, group }: SettingField, typeCount: number): string {
 }
 
 /** The settings that several types have, each with its most common label, choices, and default. */
-const sharedSettings = [...groupBy(fields, ({ name }) => name).values()].flatMap((sameName) => {
+const sharedSettings = [...Map.groupBy(fields, ({ name }) => name).values()].flatMap((sameName) => {
   const uses = mostCommon(sameName, formatTitle);
   const [usual] = mostCommon(uses, formatDefault);
   const sameChoices = mostCommon(uses, formatChoices);
@@ -78,7 +78,7 @@ const sharedSettings = [...groupBy(fields, ({ name }) => name).values()].flatMap
     group: groupOf(usual, uses.length),
   };
 });
-const sharedGroups = [...groupBy(sharedSettings, ({ group }) => group)];
+const sharedGroups = [...Map.groupBy(sharedSettings, ({ group }) => group)];
 
 const sharedSettingOf = (field: SettingField): SettingField | undefined =>
   sharedSettings.find((shared) => shared.name === field.name && formatTitle(shared) === formatTitle(field));
@@ -90,7 +90,7 @@ function formatOtherChoices(): string {
       .filter((field) => formatChoices(sharedSettingOf(field) ?? field) !== formatChoices(field))
       .map((field) => ({ id, cells: [inlineCode(field.name), formatChoices(field)] })),
   );
-  const rows = [...groupBy(others, ({ cells }) => cells.join()).values()].map((same) => [
+  const rows = [...Map.groupBy(others, ({ cells }) => cells.join()).values()].map((same) => [
     ...(same[0]?.cells ?? []),
     same.map(({ id }) => inlineCode(id)).join(", "),
   ]);

@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import type { JsonSchema } from "#src/io/schema/to-json-schema.ts";
 import { formatTable, inlineCode } from "./pages.ts";
 
@@ -77,10 +76,10 @@ function describeKey({ defaultValue, description }: DesignFileKey): string {
 export function formatKeyTables(keys: readonly DesignFileKey[]): string {
   const split = (path: string) => /^(\w+)(?:\[\])?\.(.*)/.exec(path)?.slice(1) ?? ["", path];
   const rowOf = (key: DesignFileKey) => [inlineCode(split(key.path)[1]), key.type, describeKey(key)];
-  const uses = groupBy(keys, (key) => rowOf(key).join());
+  const uses = Map.groupBy(keys, (key) => rowOf(key).join());
   const isShared = (key: DesignFileKey) => uses.get(rowOf(key).join())?.length !== 1;
   const tableOf = (rows: readonly DesignFileKey[]) => formatTable(["Key", "Type", "Description"], rows.map(rowOf));
-  const sections = [...groupBy(keys, ({ path }) => split(path)[0])].flatMap(([parent, children]) => {
+  const sections = [...Map.groupBy(keys, ({ path }) => split(path)[0])].flatMap(([parent, children]) => {
     const shared = children
       .filter(isShared)
       .map((key) => rowOf(key)[0])

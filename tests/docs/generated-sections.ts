@@ -1,6 +1,5 @@
 import { readDesign } from "#src/api/api.ts";
 import { createProgram } from "#src/cli/program.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { formats } from "#src/io/formats/formats.ts";
 import { jsonSchema } from "#src/io/schema/json-schema.ts";
 import { linkLimits } from "#src/io/share-link/link.ts";
@@ -81,7 +80,7 @@ const linkDestinations: Readonly<Record<keyof typeof linkLimits, string>> = {
 };
 
 function formatPhrases(phrases: readonly PhraseWording[]): string {
-  const byMeaning = groupBy(phrases, ({ meaning }) => meaning);
+  const byMeaning = Map.groupBy(phrases, ({ meaning }) => meaning);
   const rows = [...byMeaning].map(([meaning, same]) => [same.map(exampleOf).map(inlineCode).join(", "), meaning]);
   return formatTable(["Text", "Meaning"], rows);
 }

@@ -10,7 +10,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -209,7 +208,7 @@ const reports = new WeakMap<Design, SolverReport>();
 
 /** Enters a value as the editor does. */
 function withSetting(design: Design, id: string, key: string, value: number): Design {
-  const { nodes } = getOrCreate(reports, design, () => solve(design).report);
+  const { nodes } = reports.getOrInsertComputed(design, () => solve(design).report);
   const edited = enterSetting(design, { id, key, value, work: itemById(nodes, id)?.work });
   if (!edited.ok) throw new Error(edited.problem.message);
   return edited.value;

@@ -13,7 +13,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import type { RequestTrace } from "#src/core/engine/simulation/replication-record.ts";
-import { addTo, findById, groupBy, maxBy, sum } from "#src/core/util/collections.ts";
+import { addTo, findById, maxBy, sum } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { realisticDesigns, reviewedDesigns } from "../support/realistic/realistic-designs.ts";
@@ -38,7 +38,7 @@ function reportWithTails(design: Design, load = 1) {
 /** Walks back from a trace's end through the spans that it waited for, and adds their time to their nodes. */
 function addCriticalPath({ spans, endedMs }: RequestTrace, charge: (node: number, ms: number) => void): void {
   const awaited = spans.flatMap((span, index) => (span.type === "message" ? [] : { ...span, index }));
-  const childrenOf = groupBy(awaited, ({ parent }) => parent);
+  const childrenOf = Map.groupBy(awaited, ({ parent }) => parent);
   const endOf = ({ endMs }: (typeof awaited)[number]): number => endMs ?? Number.POSITIVE_INFINITY;
   function walk(span: (typeof awaited)[number], untilMs: number, parentNode: number): void {
     // A wait for a connection belongs to the call's target.
@@ -76,7 +76,7 @@ function compareTails(whole: Design) {
     .record()
     .traces.filter((each) => each.outcome === "completed" && each.arrivedMs > run.timeMs / 10);
   const latencyOf = ({ arrivedMs, endedMs }: RequestTrace): number => (endedMs ?? 0) - arrivedMs;
-  const byJourney = groupBy(completed, ({ journey }) => plan.model.journeyIds[journey]);
+  const byJourney = Map.groupBy(completed, ({ journey }) => plan.model.journeyIds[journey]);
   return journeys.flatMap(({ id, flow }) => {
     const traces = [...(byJourney.get(id) ?? [])].sort((a, b) => latencyOf(b) - latencyOf(a));
     if (flow === undefined || traces.length < minTraces) return [];

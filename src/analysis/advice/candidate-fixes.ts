@@ -17,7 +17,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { scalingFix } from "./reliefs.ts";
@@ -70,7 +70,7 @@ function withOverloadRisks(fix: Fix, { risks }: AnalysisReport): FixForRisks {
 /** Combines the fixes that differ only in their component, such as a standby for each of two databases. */
 function fixesOfRisks(risks: readonly Risk[]): readonly FixForRisks[] {
   const fixed = risks.flatMap((risk) => (risk.fix === null ? [] : { ...risk.fix, risk }));
-  return [...groupBy(fixed, ({ action, title }) => action ?? title).values()].map((group) => {
+  return [...Map.groupBy(fixed, ({ action, title }) => action ?? title).values()].map((group) => {
     const { risk, ...first } = required(group[0], "fix");
     const combined = combineFixes(group);
     const covered = combined ? group : group.filter(({ edit }) => sameJson(edit, first.edit));
@@ -91,7 +91,7 @@ function redundancyFixes(design: Design, { outages }: AnalysisReport): readonly 
   const minMinutes = Math.max(minSaving.minutesPerYear, minSaving.fraction * outages.downtimeMinutesPerYear);
   const ranked = sortByCostEffectiveness(outages.improvements).filter(({ node }) => design.nodes.has(node));
   const leadOf = (id: string): string => equalMembers(design, catalog, id)[0] ?? id;
-  return [...groupBy(ranked, ({ node, setting, count }) => `${leadOf(node)} ${setting} ${count}`).values()]
+  return [...Map.groupBy(ranked, ({ node, setting, count }) => `${leadOf(node)} ${setting} ${count}`).values()]
     .filter((group) => sumBy(group, (each) => each.downtimeSavedMinutesPerYear) >= minMinutes)
     .map((group) => {
       const { node, setting, count } = required(group[0], "improvement");

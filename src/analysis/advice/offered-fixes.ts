@@ -10,7 +10,6 @@ import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { assessFix, survivesOneFailure } from "./assess-fix.ts";
 import { topicOf } from "./candidate-fixes.ts";
@@ -35,14 +34,19 @@ export function offeredFixes(
   maxSize = Number.POSITIVE_INFINITY,
 ): OfferedFixes {
   const fixed = openRisks(shown.risks).flatMap((risk) => (risk.fix === null ? [] : { risk, fix: risk.fix }));
-  const byEdit = [...groupBy(fixed, ({ fix }) => JSON.stringify(fix.edit)).values()].slice(0, maxVerifiedFixes);
+  const byEdit = [...Map.groupBy(fixed, ({ fix }) => JSON.stringify(fix.edit)).values()].slice(0, maxVerifiedFixes);
   // One variant verifies the same fix for several components, unless requests fail or stall. Relieving one component
   // then adds load to others, which their own fixes would hide.
   const isHealthy =
     !state.report.verdict.overloaded &&
     state.report.journeys.every((journey) => okShareOf(journey) >= 1 - toleratedErrorRate);
   const pending = isHealthy
-    ? [...groupBy(byEdit, ([first]) => first && topicOf({ edit: first.fix.edit, goal: first.risk.metric })).values()]
+    ? [
+        ...Map.groupBy(
+          byEdit,
+          ([first]) => first && topicOf({ edit: first.fix.edit, goal: first.risk.metric }),
+        ).values(),
+      ]
     : byEdit.map((each) => [each]);
   const offered: Record<string, Fix | null> = {};
   const leadFix = once(() => leadFixes(state, shown).find(isApplicable));

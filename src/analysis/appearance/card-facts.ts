@@ -8,7 +8,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { filterKeys, getOrCreate, hasKeys, mapValues } from "#src/core/util/collections.ts";
+import { filterKeys, hasKeys, mapValues } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 
 /** Facts for a card that depend on the rest of the design. */
@@ -72,7 +72,7 @@ const collectDesignFacts = memoize((design: Design, catalog: Catalog): ReadonlyM
       ...(shardCount > 1 && { replicaInstances: shardCount * Number(settings?.["instances"] ?? 1) }),
       ...(hasKeys(inherited) && { inherited }),
     };
-    return getOrCreate(internedFacts, JSON.stringify(facts), () => facts);
+    return internedFacts.getOrInsertComputed(JSON.stringify(facts), () => facts);
   };
   return mapValues(nodes, factsOf);
 });

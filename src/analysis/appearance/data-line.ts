@@ -8,7 +8,7 @@ import type { Entity, ShardKey } from "#src/core/design/entities/entity.ts";
 import { listedHolders } from "#src/core/design/entities/holders.ts";
 import { entityName } from "#src/core/design/names.ts";
 import type { EntityReport } from "#src/core/results/entity-report.ts";
-import { findById, getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 
 /** An entity in one component. */
@@ -27,7 +27,7 @@ const holdingsCache = memoize((_design: Design) => new Map<string, readonly Hold
 /** Returns the entities that a component holds or inherits. It needs no analysis. */
 export function holdingsOf(design: Design, catalog: Catalog, id: string): readonly Holding[] {
   if (design.entities.size === 0) return noHoldings;
-  return getOrCreate(holdingsCache(design), id, () => findHoldings(design, catalog, id));
+  return holdingsCache(design).getOrInsertComputed(id, () => findHoldings(design, catalog, id));
 }
 
 function findHoldings(design: Design, catalog: Catalog, id: string): readonly Holding[] {
@@ -64,7 +64,7 @@ export function dataLineOf(design: Design, catalog: Catalog, id: string, reports
     const age = holder === undefined ? "" : formatCopyAge(holder.staleness);
     return (key.field === undefined ? "" : `, by ${key.field}`) + (age === "" ? "" : ` · ${age}`);
   }
-  const clauses = [...groupBy(holdings, detailsOf)].map(
+  const clauses = [...Map.groupBy(holdings, detailsOf)].map(
     ([details, group]) => group.map(({ entity }) => entityName(entity)).join(", ") + details,
   );
   return clauses.join("; ");

@@ -6,7 +6,7 @@ import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.t
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import { isShape } from "#src/core/design/style/shapes.ts";
-import { ascending, descending, groupBy, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
+import { ascending, descending, lookUpAll, mapValues, maxBy, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
@@ -117,7 +117,7 @@ function severityOf({ card, utilization }: MemberState): number {
 
 /** Returns each key with its count, most common first. */
 function countBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): readonly (readonly [Key, number])[] {
-  return [...mapValues(groupBy(items, keyOf), ({ length }) => length)].sort(descending(([, count]) => count));
+  return [...mapValues(Map.groupBy(items, keyOf), ({ length }) => length)].sort(descending(([, count]) => count));
 }
 
 /**

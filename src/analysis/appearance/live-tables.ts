@@ -5,7 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { entityName, journeyLabel } from "#src/core/design/names.ts";
 import { escapeNote } from "#src/core/design/text/markdown.ts";
 import { splitFields } from "#src/core/design/text/split-fields.ts";
-import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { drawnSteps, isSameStep, numberedJourneyOf, withStoredSteps } from "./drawn-steps.ts";
 import { describeStepEdges, numberedSteps } from "./numbered-steps.ts";
 
@@ -19,13 +19,13 @@ const tables = new WeakMap<Annotation, Annotation>();
  * missing keeps its stored text. Unchanged records keep their identity. Pass `whole` if `design` is a part of it.
  */
 export function withLiveTables(design: Design, catalog: Catalog, whole = design): Design {
-  const parts = getOrCreate(designs, whole, () => new WeakMap<Design, Design>());
-  return getOrCreate(parts, design, () => {
+  const parts = designs.getOrInsertComputed(whole, () => new WeakMap<Design, Design>());
+  return parts.getOrInsertComputed(design, () => {
     const annotations = mapRecords(design.annotations, (stored) => {
       const text = liveText(whole, catalog, stored);
       if (text === undefined || text === stored.text) return stored;
       if (tables.get(stored)?.text !== text) tables.delete(stored);
-      return getOrCreate(tables, stored, () => ({ ...stored, text }));
+      return tables.getOrInsertComputed(stored, () => ({ ...stored, text }));
     });
     return annotations === design.annotations ? design : { ...design, annotations };
   });

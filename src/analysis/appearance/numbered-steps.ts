@@ -7,7 +7,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import type { JourneySequence, SequenceCall, SequenceItem } from "#src/core/results/journey-sequence.ts";
-import { addTo, getOrCreate, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { addTo, lookUpAll, unique } from "#src/core/util/collections.ts";
 
 export interface DrawnStep {
   readonly number: StepNumber;
@@ -34,7 +34,7 @@ export function numberedSteps(design: Design, catalog: Catalog, journeyId: strin
 }
 
 export function stepsOfSequence(design: Design, catalog: Catalog, sequence: JourneySequence): readonly NumberedStep[] {
-  return getOrCreate(stepsBySequence, sequence, () => listSteps(design, catalog, sequence));
+  return stepsBySequence.getOrInsertComputed(sequence, () => listSteps(design, catalog, sequence));
 }
 
 /** Describes the connections of one step, such as "API → Cache: Read cart". */
@@ -66,7 +66,7 @@ function listSteps(design: Design, catalog: Catalog, sequence: JourneySequence):
   const keys = new Map(mirrorKeys(design, sequence.items, ""));
   const branches = new Map(branchStarts([...before, ...after]));
   const numbered: NumberedStep[] = [];
-  for (const mirrored of groupBy(steps, ({ call }) => keys.get(call)).values()) {
+  for (const mirrored of Map.groupBy(steps, ({ call }) => keys.get(call)).values()) {
     // A database's calls to its own replicas have no connection.
     const calls = mirrored
       .flatMap(({ copies }) => copies)

@@ -7,7 +7,7 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { descending, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 
 /**
  * Returns the products that a component runs, best match first. A product in its name overrides the stored one, unless
@@ -62,7 +62,7 @@ const productsByKind = new Map<string, readonly string[]>();
 
 /** Returns the known products for a component type, in alphabetical order. */
 export function productsOfKind({ id }: ComponentKind): readonly string[] {
-  return getOrCreate(productsByKind, id, () => {
+  return productsByKind.getOrInsertComputed(id, () => {
     const kinds = [id, ...(relatedKinds[id] ?? [])];
     const entries = nameEntries.filter(({ kind, nameClass }) => nameClass === "product" && kinds.includes(kind));
     return unique(entries.map(({ spelling }) => spelling)).sort((first, second) =>

@@ -11,7 +11,6 @@ import { type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routi
 import { iconBoxOf } from "#src/core/design/geometry/icon-box.ts";
 import type { Scene } from "#src/core/design/geometry/scene.ts";
 import { outlineOf, touchesShape } from "#src/core/design/style/shapes.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
 
@@ -56,7 +55,7 @@ const computeStyles = memoize((design: Design, catalog: Catalog): ReadonlyMap<st
   const styles = new Map<string, StrokeStyle>();
   for (const edge of edges.values()) if (touchesShape(design, edge)) styles.set(edge.id, "solid");
   const calls = [...modeledDesign(design, catalog).edges.values()];
-  for (const [id, outgoing] of groupBy(calls, ({ source }) => source)) {
+  for (const [id, outgoing] of Map.groupBy(calls, ({ source }) => source)) {
     const source = endOf(id);
     const targets = outgoing.map(({ target }) => endOf(target));
     const known = targets.filter((target) => target !== undefined);

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { createSketch, type SketchNode } from "#src/analysis/inference/sketch.ts";
 import { findMisleadingArrows } from "#src/analysis/sets/misleading-arrows.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { indexById, lookUpAll } from "#src/core/util/collections.ts";
 
 type Index = ReadonlyMap<string, readonly DesignEdge[]>;
 
@@ -13,7 +13,7 @@ const indexes = { source: new WeakMap<Design["edges"], Index>(), target: new Wea
 export function callsAt({ edges }: Design, end: "source" | "target", id: string): readonly DesignEdge[] {
   const cached = indexes[end].get(edges);
   if (cached !== undefined) return cached.get(id) ?? [];
-  const index = groupBy(
+  const index = Map.groupBy(
     [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     (edge) => edge[end],
   );

@@ -10,7 +10,7 @@ import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { findHostedModels } from "#src/core/component-api/models/find-hosted-model.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { filterKeys, getOrCreate, hasKeys, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { filterKeys, hasKeys, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { callsAt } from "./component-connections.ts";
@@ -132,7 +132,7 @@ type GuessText = Pick<Guess, "question" | "label" | "reason" | "cause" | "effect
 const productTexts = new WeakMap<DesignNode, GuessText>();
 
 function productText(node: DesignNode, kind: ComponentKind, values: Settings): GuessText {
-  return getOrCreate(productTexts, node, () => describeProduct(node, kind, values));
+  return productTexts.getOrInsertComputed(node, () => describeProduct(node, kind, values));
 }
 
 function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings): GuessText {

@@ -15,7 +15,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { connectionName, isClientTraffic, journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { groupBy, mapValues, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { mapValues, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -65,7 +65,7 @@ function beforeRoutingFix({ id }: DesignEdge): Omit<Description, "message"> {
 }
 
 const callerIdsOf = memoize((design: Design): ReadonlyMap<string, readonly string[]> => {
-  const edgesByTarget = groupBy(design.edges.values(), ({ target }) => target);
+  const edgesByTarget = Map.groupBy(design.edges.values(), ({ target }) => target);
   return mapValues(edgesByTarget, (edges) => edges.map(({ source }) => source));
 });
 

@@ -6,7 +6,6 @@ import type { NodeSet } from "#src/analysis/sets/node-set.ts";
 import { primariesOfReplicas } from "#src/analysis/sets/primaries-of-replicas.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { guessedValues, userSettings } from "#src/core/design/guesses.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt } from "./component-connections.ts";
 
@@ -23,8 +22,8 @@ const modeledEdges = new WeakMap<Design, Map<DesignEdge, DesignEdge>>();
 export function modeledEdgeOf(design: Design, edge: DesignEdge): DesignEdge {
   if (edge.guessed === undefined || edge.drawnOnly === true) return edge;
   const whole = design.shown?.main ?? design;
-  const byEdge = getOrCreate(modeledEdges, whole, () => new Map());
-  return getOrCreate(byEdge, edge, () => withModeledGuesses(whole, edge));
+  const byEdge = modeledEdges.getOrInsertComputed(whole, () => new Map());
+  return byEdge.getOrInsertComputed(edge, () => withModeledGuesses(whole, edge));
 }
 
 function withModeledGuesses(design: Design, edge: DesignEdge): DesignEdge {

@@ -3,7 +3,7 @@ import { evaluateVariant, type Variant, VariantBudget } from "#src/analysis/what
 import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { descending, getOrCreate, indexById } from "#src/core/util/collections.ts";
+import { descending, indexById } from "#src/core/util/collections.ts";
 import { replaceGuess } from "./decide-guess.ts";
 import { type Guess, guessId, isMinor, isTraitGuess } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
@@ -84,8 +84,8 @@ export function tryGuesses(state: SolvedState, guesses: readonly SharedGuess[]):
 
 function runTrial(state: SolvedState, decision: SharedGuess, index: number): Trial {
   const { members = [decision.record] } = decision;
-  const trials = getOrCreate(trialsByState, state, () => new Map<string, Trial>());
-  return getOrCreate(trials, `${guessId(decision)} ${members.length} ${index}`, () => {
+  const trials = trialsByState.getOrInsertComputed(state, () => new Map<string, Trial>());
+  return trials.getOrInsertComputed(`${guessId(decision)} ${members.length} ${index}`, () => {
     const changed = applyEach(state.design, members, (design, record) => replaceGuess(design, { ...decision, record }));
     const variant = changed.ok ? evaluateVariant(state, { design: changed.value }, state.report.load) : null;
     return { variant, changesVerdict: variant !== null && hasDifferentVerdict(state, variant) };

@@ -5,7 +5,7 @@ import type { Design, DesignNode, Settings } from "#src/core/design/document.ts"
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { type CalibrationStatus, calibrationStatusOf, type LatencyKey } from "#src/core/design/measurements.ts";
-import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
@@ -57,7 +57,7 @@ export class FitDraft {
   set(id: string, values: Settings, status: CalibrationStatus | null): void {
     this.design = withNodeValues(this.design, id, values);
     this.#replays = null;
-    const statuses = getOrCreate(this.#statuses, id, () => new Map());
+    const statuses = this.#statuses.getOrInsertComputed(id, () => new Map());
     for (const key of Object.keys(values)) statuses.set(key, status);
   }
 

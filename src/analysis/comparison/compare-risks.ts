@@ -1,7 +1,6 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { bySeverity, severities } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { diffFindings, type FindingChange, mergeDuplicateChanges } from "./finding-diff.ts";
 import type { ChangedRisk, EvaluatedOption, RiskChanges, RiskSummary } from "./option-comparison.ts";
 
@@ -43,7 +42,7 @@ function summarizeUnpaired(
 ): readonly RiskSummary[] {
   const unpaired = changes.filter((change) => counterpartOf(change, others) === undefined);
   // The risk list folds a data risk into the overload that it causes. Here, it tells removing the cause from scaling.
-  const byGroup = groupBy(unpaired, ({ risk }) => "entity" in risk.evidence);
+  const byGroup = Map.groupBy(unpaired, ({ risk }) => "entity" in risk.evidence);
   return [...byGroup.values()].flatMap(mergeDuplicateChanges).map(toSummary).sort(bySeverity);
 }
 

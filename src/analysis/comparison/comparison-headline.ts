@@ -21,7 +21,7 @@ import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
-import { findById, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { findById, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -209,7 +209,7 @@ function findUnpricedChanges(before: SolvedVersion, after: SolvedVersion): reado
 /** Includes an idle component, such as a fallback provider. The total counts it as $0, but it isn't known to be free. */
 function componentsWithoutPrice({ cost }: AnalysisReport): readonly string[] {
   const own = cost.lines.filter(({ of }) => of === "node");
-  const idle = [...groupBy(own, ({ id }) => id)]
+  const idle = [...Map.groupBy(own, ({ id }) => id)]
     .filter(([, lines]) => lines.every(({ quantity, price }) => quantity === 0 && price === null))
     .map(([id]) => id);
   return [...excludedComponents(cost).unpriced, ...idle];

@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
-import { groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatExactMoney } from "#src/core/util/precision.ts";
@@ -26,7 +26,7 @@ const maxSummarizedComponents = 2;
 
 /** Returns one sentence per component: "Orders loses SQL joins and ad hoc queries." */
 export function summarizeLostGuarantees(lost: readonly LostGuarantee[]): string {
-  const groups = [...groupBy(lost, ({ component }) => component)].slice(0, maxSummarizedComponents);
+  const groups = [...Map.groupBy(lost, ({ component }) => component)].slice(0, maxSummarizedComponents);
   const sentences = groups.map(([component, own]) => {
     const titles = own.map(({ title }) => inSentence(title));
     return `${component} loses ${formatNameList(titles)}.`;

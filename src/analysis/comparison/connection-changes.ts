@@ -2,7 +2,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeSettingFields, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
-import { groupBy, idsOf, unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import { type DesignChange, describeChangedFields, findEditedRecords, recordsOnlyIn } from "./design-change.ts";
@@ -45,7 +45,7 @@ export function findConnectionChanges(compared: VersionPair): readonly DesignCha
 
 /** Gives two equal changes a line each, because "A to B and C to D" reads as one chain. */
 function separatePairs(changes: readonly DesignChange[]): readonly DesignChange[] {
-  const alike = groupBy(changes, ({ description }) => description);
+  const alike = Map.groupBy(changes, ({ description }) => description);
   return changes.map((change) =>
     alike.get(change.description)?.length === 2 ? { ...change, isStandalone: true } : change,
   );
@@ -63,7 +63,7 @@ function groupBySource(
 ): readonly DesignChange[] {
   const modes = new Map(report?.edges.map(({ id, mode }) => [id, mode]));
   const verbsByMode = changeType === "new" ? addedVerbs : removedVerbs;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     edges,
     (edge) => `${edge.source} ${verbsByMode[modes.get(edge.id) ?? edgeSettingsOf(edge).mode ?? "synchronous"]}`,
   );

@@ -1,5 +1,5 @@
 import type { Table } from "#src/core/design/document.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -35,7 +35,7 @@ export interface ChangeLine {
 }
 
 export function toChangeLines(changes: readonly DesignChange[]): readonly ChangeLine[] {
-  const groups = groupBy(changes, ({ changeType, description, subject, isSentence = false, isStandalone }) =>
+  const groups = Map.groupBy(changes, ({ changeType, description, subject, isSentence = false, isStandalone }) =>
     JSON.stringify([changeType, description, isSentence, isStandalone ? subject : null]),
   );
   return [...groups.values()].flatMap((group) => {

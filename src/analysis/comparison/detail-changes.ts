@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { connectionName, journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { boxStyleFields, lineStyleFields } from "#src/core/design/style/style-schema.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
 import type { VersionPair } from "./compared-version.ts";
@@ -61,7 +61,7 @@ export function findDetailChanges(
   const details = differences.filter(({ record }) => detailLabels.has(record?.field ?? ""));
   const listed = described.length + details.length > 0 ? details : differences;
   const changes = listed.map((difference) => ({ ...identify(after.design, difference), label: labelOf(difference) }));
-  const byItem = groupBy(changes, ({ subject, elementIds }) => JSON.stringify([subject, elementIds]));
+  const byItem = Map.groupBy(changes, ({ subject, elementIds }) => JSON.stringify([subject, elementIds]));
   return [...byItem.values()].map((group) => {
     const { subject, elementIds } = required(group[0], "changed item");
     const description = `${joinWithAnd(unique(group.map(({ label }) => label)))} changed`;

@@ -2,7 +2,7 @@ import { costsByElement } from "#src/analysis/metrics/cost-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { costRowRounding, estimateDigits } from "#src/core/util/precision.ts";
@@ -40,7 +40,7 @@ export function priceChanges(
   const before = { design: earlier, report: earlierReport };
   const after = { design: later, report: laterReport };
   const costs = findCostChanges(before, after);
-  const byLine = groupBy(costs, ({ id }) => findCause(id, lines, earlier, later));
+  const byLine = Map.groupBy(costs, ({ id }) => findCause(id, lines, earlier, later));
   const direct = lines.map((line): PricedChange => {
     const own = byLine.get(line);
     return { ...line, monthlyCost: own === undefined ? null : totalOf(own) };
@@ -58,7 +58,7 @@ function findCostChanges(before: PricedVersion, after: PricedVersion): readonly 
   function add({ design, report }: PricedVersion, sign: number): void {
     for (const { id, of, name, monthlyCost } of costsByElement(design, report)) {
       const owner = of === "node" ? ownerId(id) : id;
-      getOrCreate(changes, owner, () => ({ id: owner, name, monthlyCost: 0 })).monthlyCost += sign * monthlyCost;
+      changes.getOrInsertComputed(owner, () => ({ id: owner, name, monthlyCost: 0 })).monthlyCost += sign * monthlyCost;
     }
   }
   add(after, 1);

@@ -20,7 +20,7 @@ import { curveLoads, saturationOf } from "#src/core/results/journey-saturation.t
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
-import { getOrCreate, groupBy, runToEnd } from "#src/core/util/collections.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
@@ -210,7 +210,7 @@ export function solutionAt(analysis: PreparedAnalysis, load: number): BoundedSol
 /** Like `solutionAt`, but never evicts a cached result. */
 export function trialSolutionAt(analysis: PreparedAnalysis, load: number): BoundedSolution {
   const solve = (): BoundedSolution => solveWithinBudget(analysis.prepared, load);
-  const last = getOrCreate(lastSolved, analysis, solve);
+  const last = lastSolved.getOrInsertComputed(analysis, solve);
   return last.solution.load === load ? last : solve();
 }
 
@@ -363,7 +363,7 @@ export function* loadCurve(
   journeyIds = analysis.compiled.model.journeyIds,
 ): Generator<undefined, readonly LoadCurvePoint[], undefined> {
   const { model } = analysis.compiled;
-  const byLimit = groupBy(journeyIds, (id) => {
+  const byLimit = Map.groupBy(journeyIds, (id) => {
     const syncNodes = analysis.loadIndependent.syncNodesOfJourney[model.journeyIds.indexOf(id)] ?? [];
     return saturationOf({ breakingLoads: analysis.breaksFirst }, { syncNodes })?.load ?? null;
   });

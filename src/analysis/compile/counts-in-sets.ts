@@ -1,6 +1,6 @@
 import type { NodeSet } from "#src/analysis/sets/node-set.ts";
 import { countAtTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import { groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { distanceOf, zoneAndRegion } from "./resolve/network-distance.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts";
 
@@ -18,7 +18,7 @@ export function countsInSets(
   resolved: ResolvedDesign,
   sized: readonly SizedAlone[],
 ): ReadonlyMap<ResolvedNode, number> {
-  const bySet = groupBy(sized, ({ node }) => resolved.sets.get(node.node.id));
+  const bySet = Map.groupBy(sized, ({ node }) => resolved.sets.get(node.node.id));
   const counts = new Map<ResolvedNode, number>();
   for (const [set, members] of bySet)
     for (const member of members)
@@ -41,7 +41,7 @@ function countOfCopy(
   const total = sumBy(peers, loadOf);
   if (load === null || peers.length < 2 || !(total > 0 && Number.isFinite(total))) return own.count;
 
-  const zones = [...groupBy(peers, (peer) => zoneAndRegion(design, peer.node.node).zone ?? peer).values()];
+  const zones = [...Map.groupBy(peers, (peer) => zoneAndRegion(design, peer.node.node).zone ?? peer).values()];
   const losses = zones.length > 1 ? zones.map((inZone) => sumBy(inZone, loadOf)) : peers.map(loadOf);
   // Outside a pool, a caller divides its requests by box. So a box of one instance must bear the loss of another box or
   // of a zone, and a larger box that of one of its own instances.

@@ -9,7 +9,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import type { InputReference } from "#src/core/results/likely-ranges.ts";
-import { getOrCreate, hasKeys } from "#src/core/util/collections.ts";
+import { hasKeys } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { isLinkedToRequirements } from "./journey-rates.ts";
 import { requiredRates } from "./requirement-estimates.ts";
@@ -30,7 +30,7 @@ export interface DefaultInput extends InputReference {
 const cache = new WeakMap<CompiledDesign, readonly DefaultInput[]>();
 
 export function defaultInputsOf(compiled: CompiledDesign): readonly DefaultInput[] {
-  return getOrCreate(cache, compiled, () => findDefaultInputs(compiled, compiled.state.design));
+  return cache.getOrInsertComputed(compiled, () => findDefaultInputs(compiled, compiled.state.design));
 }
 
 /** Lists the uncertain defaults that traffic reaches. `design` is the one without a scenario's changes. */

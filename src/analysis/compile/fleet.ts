@@ -5,7 +5,6 @@ import {
   survivorsOf,
   utilizationTarget,
 } from "#src/core/engine/sizing/sizing-policy.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { hasAutoPartitions, hasCompetingConsumers, partitionSharesOf } from "./link/consumer-partitions.ts";
 import { buildNodeStation, upstreamRouters } from "./link/node-station.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts";
@@ -55,7 +54,7 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
     const copies = zones > 1 || isBuffered ? 1 : (node.pool?.copies ?? 1);
     const skews = new Map<number, number>();
     const skewAt = (instances: number): number =>
-      getOrCreate(skews, instances, () => {
+      skews.getOrInsertComputed(instances, () => {
         const station = stationWith(instances);
         return station === null ? 1 : busiestOverMean(station);
       });

@@ -15,7 +15,7 @@ import type { Vendor } from "#src/core/design/prices.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { filterKeys, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { filterKeys, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { required } from "#src/core/util/required.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
@@ -68,7 +68,7 @@ const guessedDesigns = new WeakMap<Design, Design>();
  */
 export function withGuessedMachines(design: Design, catalog: Catalog): Design {
   if (design.usesDefaultMachines === true) return design;
-  return getOrCreate(guessedDesigns, design, () => {
+  return guessedDesigns.getOrInsertComputed(design, () => {
     const open = [...design.nodes.values()].filter(({ guessed }) => guessed !== undefined);
     if (open.length === 0 || open.some((node) => assumedMachineOf(node) !== null)) return design;
     return sizeAtLoad(design, (loaded) => {

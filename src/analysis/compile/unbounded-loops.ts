@@ -5,7 +5,7 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, isCallLoop, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import { getOrCreate, groupBy, lookUpAll } from "#src/core/util/collections.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
@@ -23,7 +23,7 @@ export function linkOneRound(resolved: ResolvedDesign, link: (loops: Loops) => C
   const compiled = link(loops);
   const closing = loops.hasCycle ? new Set(closingHops(compiled.model).map(({ edge }) => edge)) : new Set<number>();
   if (closing.size === 0) return compiled;
-  const byLoop = groupBy(
+  const byLoop = Map.groupBy(
     resolved.edges.filter(({ index }) => closing.has(index)),
     ({ source }) => loops.loopAt(source),
   );
@@ -105,7 +105,7 @@ function unboundedHops(
     if (isLoopGainBelowOne(members, callMultiplicities(model, members, conditions()))) continue;
     const inside = new Set(members);
     for (const caller of members.flatMap((member) => model.routines[member] ?? [])) {
-      const hops = getOrCreate(hopsFrom, caller.node, () => []);
+      const hops = hopsFrom.getOrInsertComputed(caller.node, () => []);
       forEachStep(caller.program, (step) => {
         for (const { edge, routine } of callsOf(step).flatMap(({ call }) => model.calls[call] ?? [])) {
           const callee = model.routines[routine];

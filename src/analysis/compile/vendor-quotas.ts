@@ -4,7 +4,7 @@ import type { Design, Settings } from "#src/core/design/document.ts";
 import { scenarioRule, userSettings } from "#src/core/design/guesses.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { appendTo, getOrCreate, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { minimumUtilizations } from "./auto-size-counts.ts";
@@ -77,11 +77,13 @@ export function withVendorQuotas(
     return {
       ...quota,
       ...(quota.scope === "reserved" && {
-        control: getOrCreate(controls, node.node.id, () => reservationControl(member, pools(member, "reserved"))),
+        control: controls.getOrInsertComputed(node.node.id, () =>
+          reservationControl(member, pools(member, "reserved")),
+        ),
       }),
       limit: Math.max(total - reserved, minUnreservedFraction * total),
       users: users.map((user) => user.node.node.id),
-      unitsPerRequest: isMetered ? getOrCreate(poolUsage, pool, () => sumBy(users, unitsPerSecond)) / rate : 0,
+      unitsPerRequest: isMetered ? poolUsage.getOrInsertComputed(pool, () => sumBy(users, unitsPerSecond)) / rate : 0,
       countedFraction: isMetered ? rateOf(node, quota.operation) / rate : 0,
     };
   }

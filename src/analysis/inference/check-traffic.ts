@@ -3,7 +3,7 @@ import { messageBrokerKinds } from "#library/families.ts";
 import { modeledDesign } from "#src/analysis/sets/modeled-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { getOrCreate, onlyItem, sumBy, unique } from "#src/core/util/collections.ts";
+import { onlyItem, sumBy, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
 import { isCacheAsideCall, isOnMiss } from "./rules/cache-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
@@ -127,7 +127,7 @@ function traceFlows(nodes: ReadonlyMap<string, SketchNode>, journeys: readonly J
       if (seen.has(key)) continue;
       seen.add(key);
       const flow = { journey, operation, isAwaited };
-      getOrCreate(traffic, node, () => []).push(flow);
+      traffic.getOrInsertComputed(node, () => []).push(flow);
       for (const edge of node.outgoing)
         for (const next of operationsOn(edge, flow))
           pending.push([edge.target, next, isAwaited && isAwaitedCall(edge)]);

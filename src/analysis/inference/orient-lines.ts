@@ -1,5 +1,5 @@
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { appendTo, groupBy, lookUpAll, minBy } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll, minBy } from "#src/core/util/collections.ts";
 import { isConsumerKind, roleOf } from "./sketch.ts";
 
 /** A call, or a line with two arrowheads or none. Either end can be a group. */
@@ -30,7 +30,7 @@ export function findBackwardLines<Item extends Line>(lines: readonly Item[], nod
   const kindOf = createKindLookup(lines, nodes);
   const depths = measureDepths(lines, nodes, kindOf);
   // Code that has arrows to several services handles requests, although the diagram may omit its callers.
-  const arrows = groupBy(
+  const arrows = Map.groupBy(
     lines.filter(({ isUndirected, target }) => !isUndirected && tierOf(kindOf(target)) <= tiers.code),
     ({ source }) => source,
   );

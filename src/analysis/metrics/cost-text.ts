@@ -8,7 +8,7 @@ import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type CostLine, type CostReport, missingSizeOf, unsizedUsage } from "#src/core/results/cost-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { descending, groupBy, idsOf, joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, idsOf, joinNonEmpty, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatMoney, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { estimateDigits, formatExactMoney, roundedExcess } from "#src/core/util/precision.ts";
@@ -39,7 +39,7 @@ interface ElementCost {
 
 /** Returns the nodes and edges with a nonzero cost, most expensive first. A database includes its own replicas. */
 export function costsByElement(design: Design, { cost }: HeadlineReport): readonly ElementCost[] {
-  const linesByElement = groupBy(cost.lines, ({ of, id }) => `${of} ${of === "node" ? ownerId(id) : id}`);
+  const linesByElement = Map.groupBy(cost.lines, ({ of, id }) => `${of} ${of === "node" ? ownerId(id) : id}`);
   return [...linesByElement.values()]
     .flatMap((lines): readonly ElementCost[] => {
       const [first] = lines;
@@ -62,7 +62,7 @@ interface ResourceCost {
 /** Returns the resources with a nonzero cost, most expensive first. Their costs add up to the total. */
 export function costsByResource({ cost }: { readonly cost: Pick<CostReport, "lines"> }): readonly ResourceCost[] {
   const billed = cost.lines.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0);
-  return [...groupBy(billed, costLineTitle)]
+  return [...Map.groupBy(billed, costLineTitle)]
     .map(
       ([title, lines]): ResourceCost => ({
         resource: lines[0]?.resource ?? null,
@@ -203,8 +203,8 @@ const keyOf = ({ whose, estimate }: PriceBasis): string => `${whose} ${estimate}
 /** Returns the basis of the prices that most components have. */
 function commonPriceBasis({ lines }: CostReport): PriceBasis {
   const billed = lines.filter(({ monthlyCost }) => monthlyCost);
-  const elements = [...groupBy(billed, ({ of, id }) => `${of} ${ownerId(id)}`).values()];
-  const alike = [...groupBy(elements, (each) => keyOf(priceBasisOf(each))).values()];
+  const elements = [...Map.groupBy(billed, ({ of, id }) => `${of} ${ownerId(id)}`).values()];
+  const alike = [...Map.groupBy(elements, (each) => keyOf(priceBasisOf(each))).values()];
   return priceBasisOf(maxBy(alike, ({ length }) => length)?.flat() ?? []);
 }
 

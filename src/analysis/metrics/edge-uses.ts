@@ -7,7 +7,7 @@ import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/do
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, isSubset, sumBy } from "#src/core/util/collections.ts";
+import { isSubset, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /** The connection settings that a route replaces. */
@@ -26,8 +26,8 @@ const reached = new WeakMap<Design, Map<string, ReadonlySet<string>>>();
 /** Returns the IDs of the components that a journey's calls reach, including the start. */
 export function reachedBy(design: Design, journeyId: string, startId?: string): ReadonlySet<string> {
   const start = startId ?? design.journeys.get(journeyId)?.source ?? "";
-  const byStart = getOrCreate(reached, design, () => new Map());
-  return getOrCreate(byStart, `${journeyId} ${start}`, () =>
+  const byStart = reached.getOrInsertComputed(design, () => new Map());
+  return byStart.getOrInsertComputed(`${journeyId} ${start}`, () =>
     reachableFrom([start], (id) =>
       journeyCallsOf(design, catalog, journeyId, id).flatMap(({ edge }) => design.edges.get(edge)?.target ?? []),
     ),
@@ -81,8 +81,8 @@ const routedEdges = new WeakMap<Design, Map<DesignEdge, RoutedEdge>>();
 /** Returns a connection for display, with the calls that the journeys make in place of the settings that routes replace. */
 export function routedEdgeOf(design: Design, edge: DesignEdge): RoutedEdge {
   if (!isCallerListed(design, edge.source)) return { edge, isRouted: false };
-  const byEdge = getOrCreate(routedEdges, routingDesignOf(design), () => new Map());
-  return getOrCreate(byEdge, edge, () => applyRoutes(design, edge));
+  const byEdge = routedEdges.getOrInsertComputed(routingDesignOf(design), () => new Map());
+  return byEdge.getOrInsertComputed(edge, () => applyRoutes(design, edge));
 }
 
 /**

@@ -4,7 +4,7 @@ import { subjectOf } from "#src/analysis/sets/name-members.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, sumBy, unique } from "#src/core/util/collections.ts";
 import { edgesBehind, forwardsRequests, leadToCopies, picksPaths, routableEdges } from "./pass-through-path.ts";
 import { canForward, forwardingEdges, isAlternative } from "./route-through.ts";
 import { routingDesignOf } from "./routing-design.ts";
@@ -44,8 +44,8 @@ export function handledByOf(current: Design, journeyId: string): HandledBy | nul
   const design = routingDesignOf(current);
   const journey = design.journeys.get(journeyId);
   if (journey === undefined) return null;
-  const byJourney = getOrCreate(cache, design, () => new Map());
-  return getOrCreate(byJourney, journeyId, () => findHandledBy(design, journey));
+  const byJourney = cache.getOrInsertComputed(design, () => new Map());
+  return byJourney.getOrInsertComputed(journeyId, () => findHandledBy(design, journey));
 }
 
 const routingKeys = ["calls", "condition", "weight"];
@@ -62,7 +62,7 @@ function findHandledBy(design: Design, journey: Journey): HandledBy | null {
       .size > 1;
   const follow = (id: string): readonly ResolvedEdge[] => forwardingEdges(design, journey.id, id);
   const taken = edgesBehind(design, follow(journey.source), follow);
-  const guessedCallerIds = [...groupBy(taken, ({ edge }) => edge.source)].flatMap(([callerId, used]) => {
+  const guessedCallerIds = [...Map.groupBy(taken, ({ edge }) => edge.source)].flatMap(([callerId, used]) => {
     const isSet = used.every(({ edge }) => routingKeys.some((key) => key in userSettings(edge)));
     if (isSet || listedCalls(journey, callerId) !== null) return [];
     const options = routableEdges(design, callerId).filter(
@@ -87,8 +87,8 @@ function findHandledBy(design: Design, journey: Journey): HandledBy | null {
 /** Returns the services that a client can reach. */
 export function handlersOf(current: Design, sourceId: string): Handlers {
   const design = routingDesignOf(current);
-  const bySource = getOrCreate(handlers, design, () => new Map<string, Handlers>());
-  return getOrCreate(bySource, sourceId, () => handlersBehind(design, sourceId));
+  const bySource = handlers.getOrInsertComputed(design, () => new Map<string, Handlers>());
+  return bySource.getOrInsertComputed(sourceId, () => handlersBehind(design, sourceId));
 }
 
 function handlersBehind(design: Design, sourceId: string): Handlers {

@@ -9,7 +9,6 @@ import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { guessServiceName } from "#src/analysis/inference/rules/target-groups.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -66,7 +65,7 @@ export function edgesBehind(
 const serviceNames = new WeakMap<ResolvedNode, string>();
 
 function serviceNameOf(design: Design, target: ResolvedNode): string {
-  return getOrCreate(serviceNames, target, () => guessServiceName(design, target.node.id));
+  return serviceNames.getOrInsertComputed(target, () => guessServiceName(design, target.node.id));
 }
 
 /** Behind a gateway, numbered services in one location are different services if each has its own database. */
@@ -121,7 +120,7 @@ export function passThroughPath(design: Design, fromId: string, toId: string): r
   const exact = edges.filter(({ edge }) => edge.target === toId);
   if (exact.length === 0) return null;
   const copies = edges.filter((edge) => exact.some((other) => leadToCopies(design, other, edge)));
-  const incoming = groupBy(edges, ({ edge }) => edge.target);
+  const incoming = Map.groupBy(edges, ({ edge }) => edge.target);
   const path = reachableFrom([...exact, ...copies], ({ edge }) =>
     edge.source === fromId ? [] : incoming.get(edge.source),
   );

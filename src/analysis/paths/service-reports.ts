@@ -7,7 +7,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { parseRowId } from "#src/core/design/ids.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { splitByService } from "./split-by-service.ts";
@@ -80,7 +79,7 @@ export function withServices<Report extends Pick<HeadlineReport, "journeys">>(re
     const { journeyId, serviceId } = parseRowId(row.id);
     return serviceId === null ? [] : { journeyId, row: { ...row, node: serviceId } };
   });
-  const byJourney = groupBy(services, ({ journeyId }) => journeyId);
+  const byJourney = Map.groupBy(services, ({ journeyId }) => journeyId);
   const journeys = report.journeys.map((journey) => {
     const own = byJourney.get(journey.id);
     return own === undefined ? journey : { ...journey, services: own.map(({ row }) => row) };

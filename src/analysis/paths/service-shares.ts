@@ -9,7 +9,7 @@ import { routingFractions } from "#src/analysis/compile/resolve/routing-fraction
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { ownField } from "#src/core/design/json-value.ts";
-import { addTo, getOrCreate, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type Handler, handlersOf } from "./handled-by.ts";
 import { forwardsRequests } from "./pass-through-path.ts";
@@ -38,8 +38,8 @@ const trees = new WeakMap<Design, Map<string, Fork | null>>();
 /** Returns the forks between a journey's source and its services. Null if a request doesn't end at exactly one. */
 function forksOf(current: Design, journeyId: string): Fork | null {
   const design = routingDesignOf(current);
-  const byJourney = getOrCreate(trees, design, () => new Map<string, Fork | null>());
-  return getOrCreate(byJourney, journeyId, () => findForks(design, journeyId));
+  const byJourney = trees.getOrInsertComputed(design, () => new Map<string, Fork | null>());
+  return byJourney.getOrInsertComputed(journeyId, () => findForks(design, journeyId));
 }
 
 function findForks(design: Design, journeyId: string): Fork | null {
@@ -95,7 +95,7 @@ function probabilitiesOf(calls: readonly ResolvedEdge[], journeyId: string): rea
 const isFork = (next: Branch["next"]): next is Fork => "branches" in next;
 
 function sharesAt(fork: Fork, scales: Scales, known = new Map<Fork, ServiceShares>()): ServiceShares {
-  return getOrCreate(known, fork, () => {
+  return known.getOrInsertComputed(fork, () => {
     const weightOf = ({ edgeId, probability }: Branch): number => probability * Number(ownField(scales, edgeId) ?? 1);
     const total = sumBy(fork.branches, weightOf);
     const shares = new Map<Handler, number>();
@@ -126,7 +126,7 @@ export function growthByRates(design: Design, journey: Journey): number {
   const inverses = new Map<Fork, number>();
   const inverseOf = (next: Branch["next"]): number =>
     isFork(next)
-      ? getOrCreate(inverses, next, () =>
+      ? inverses.getOrInsertComputed(next, () =>
           sumBy(next.branches, (branch) => (branch.probability * inverseOf(branch.next)) / branch.rateScale),
         )
       : 1;
@@ -146,7 +146,7 @@ export function scalesForShares(design: Design, journey: Journey, wanted: Servic
 
   function growthOf(next: Branch["next"]): number {
     if (!isFork(next)) return (wanted.get(next) ?? 0) / (base.get(next) ?? 1);
-    return getOrCreate(growths, next, () => {
+    return growths.getOrInsertComputed(next, () => {
       const growth = sumBy(next.branches, (branch) => branch.probability * growthOf(branch.next));
       for (const branch of growth === 0 ? [] : next.branches) {
         const scale = roundToDigits(growthOf(branch.next) / growth, 12);

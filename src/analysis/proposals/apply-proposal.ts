@@ -11,7 +11,6 @@ import { type Proposal, type ProposedChange, proposedTables } from "#src/core/de
 import { needsLayout } from "#src/core/design/queries.ts";
 import { textField } from "#src/core/design/text/stored-text.ts";
 import { patchWording } from "#src/core/design/text/wording-patch.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -31,7 +30,7 @@ const resultsFor = memoize((_stored: Design) => new WeakMap<Proposal, AppliedPro
 
 /** Returns the current design with a proposal's changes. The same arguments give the same object. */
 export function applyProposal(stored: Design, proposal: Proposal): AppliedProposal {
-  return getOrCreate(resultsFor(stored), proposal, () => {
+  return resultsFor(stored).getOrInsertComputed(proposal, () => {
     const merged = applyRecords(withoutProposals(stored), proposal);
     const text = textField(patchWording(stored.text, proposal.wording));
     const { skipped: earlier = [], skippedCount } = proposal;

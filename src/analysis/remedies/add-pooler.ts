@@ -5,7 +5,7 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { definedFields, groupBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import {
@@ -52,10 +52,10 @@ export function addPooler(context: RemedyContext, database: ResolvedNode): Remed
   // Callers in another region get their own pooler, so that they can still fail over if the database's region is down.
   const regionOf = ({ node }: ResolvedNode) => zoneAndRegion(context.design, node).region ?? undefined;
   const home = regionOf(database);
-  const byRegion = groupBy(edges, ({ source }) => home && (regionOf(source) ?? home));
+  const byRegion = Map.groupBy(edges, ({ source }) => home && (regionOf(source) ?? home));
   // The last call of a loop ends at its target, so it needs a pooler of its own that passes it on.
   const groups = [...byRegion].flatMap(([region, all]) =>
-    [...groupBy(all, endsLoop)].map(([isLast, calls]) => ({ region, isLast, calls })),
+    [...Map.groupBy(all, endsLoop)].map(([isLast, calls]) => ({ region, isLast, calls })),
   );
   return {
     ...common,

@@ -7,7 +7,7 @@ import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { getOrCreate, lookUpAll, maxBy } from "#src/core/util/collections.ts";
+import { lookUpAll, maxBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { entryOf } from "./data-access.ts";
@@ -28,7 +28,7 @@ interface Traffic {
 const knownTraffic = memoize((_: RemedyContext) => new Map<ResolvedNode, Traffic>());
 
 function trafficOf(context: RemedyContext, node: ResolvedNode): Traffic {
-  return getOrCreate(knownTraffic(context), node, () => {
+  return knownTraffic(context).getOrInsertComputed(node, () => {
     const flows = context.flowsAt(node);
     const work = context.workAt(node);
     return {

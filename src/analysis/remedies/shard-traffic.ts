@@ -10,7 +10,7 @@ import type { Entity, ShardKey } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { entityName, journeyClause } from "#src/core/design/names.ts";
 import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
-import { findById, groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { findById, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
@@ -45,19 +45,21 @@ export function shardTrafficOf(context: RemedyContext, database: ResolvedNode): 
   if (held.length === 0) return [];
   const [nodes, shards] = [nodesOfDatabase(context, database), shardCountOf(resolved, database)];
   const visits = visitsOf(context.compiled).filter(({ node, work }) => nodes.includes(node) && work > 0);
-  return [...groupBy(visits, ({ journey, operation }) => `${operation} ${journey.id}`).values()].flatMap((alike) => {
-    const { journey, operation } = required(alike[0], "visit");
-    const named = (journey.uses ?? []).flatMap((use) => {
-      const entity = findById(held, use.entity);
-      if (entity === undefined || operationOfUse(journey, use) !== operation) return [];
-      const isScattered = operation === "read" && missesShardKey(resolved, entity, database, use.by);
-      return { entity, by: use.by, key: shardKeyAt(resolved, entity, database), isScattered };
-    });
-    const uses: readonly Omit<ShardTraffic, "journey" | "operation" | "work">[] =
-      named.length > 0 ? named : [{ entity: null, by: undefined, key: {}, isScattered: false }];
-    const work = sumBy(alike, (visit) => visit.work) / sumBy(uses, ({ isScattered }) => (isScattered ? shards : 1));
-    return uses.map((use) => ({ ...use, journey, operation, work }));
-  });
+  return [...Map.groupBy(visits, ({ journey, operation }) => `${operation} ${journey.id}`).values()].flatMap(
+    (alike) => {
+      const { journey, operation } = required(alike[0], "visit");
+      const named = (journey.uses ?? []).flatMap((use) => {
+        const entity = findById(held, use.entity);
+        if (entity === undefined || operationOfUse(journey, use) !== operation) return [];
+        const isScattered = operation === "read" && missesShardKey(resolved, entity, database, use.by);
+        return { entity, by: use.by, key: shardKeyAt(resolved, entity, database), isScattered };
+      });
+      const uses: readonly Omit<ShardTraffic, "journey" | "operation" | "work">[] =
+        named.length > 0 ? named : [{ entity: null, by: undefined, key: {}, isScattered: false }];
+      const work = sumBy(alike, (visit) => visit.work) / sumBy(uses, ({ isScattered }) => (isScattered ? shards : 1));
+      return uses.map((use) => ({ ...use, journey, operation, work }));
+    },
+  );
 }
 
 function busiestShareOf({ isScattered, key, operation }: ShardTraffic, shards: number): number {

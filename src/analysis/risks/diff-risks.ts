@@ -1,12 +1,12 @@
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy, isSubset } from "#src/core/util/collections.ts";
+import { isSubset } from "#src/core/util/collections.ts";
 
 /**
  * Returns the risks that have no match in `known`. Two risks match if they have the same rule and one affects a subset
  * of the other's elements.
  */
 export function risksMissingFrom(known: readonly Risk[], risks: readonly Risk[]): readonly Risk[] {
-  const byRule = groupBy(known, (risk) => risk.rule);
+  const byRule = Map.groupBy(known, (risk) => risk.rule);
   return risks.filter(
     (risk) => !byRule.get(risk.rule)?.some(({ at }) => isSubset(at, risk.at) || isSubset(risk.at, at)),
   );

@@ -1,7 +1,7 @@
 import { formatDowntime } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyLabel, nodeName } from "#src/core/design/names.ts";
-import { groupBy, joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, sumBy } from "#src/core/util/collections.ts";
 import { isSinglePoint, type RiskEntry, singlePointName } from "./listed-risks.ts";
 import { type MergedRisk, unmerged } from "./merge-sets.ts";
 import { outageOf } from "./risk-failure.ts";
@@ -30,14 +30,14 @@ export function formatSimilar(design: Design, entry: RiskEntry): string {
   const { similar = [] } = entry;
   if (similar.length === 0) return "";
   const risks = [entry, ...similar];
-  const bySubject = groupBy(risks, (risk) => subjectName(design, risk));
+  const bySubject = Map.groupBy(risks, (risk) => subjectName(design, risk));
   // The risks of one component differ in their second one, such as a broker's consumer.
   const nameOf = (risk: MergedRisk): string => {
     const subject = subjectName(design, risk);
     const [, second] = risk.nodes;
     return bySubject.get(subject)?.length === 1 || second === undefined ? subject : nodeName(design, second);
   };
-  const byName = groupBy(risks, nameOf);
+  const byName = Map.groupBy(risks, nameOf);
   const isSameProblem = (risk: MergedRisk): boolean =>
     isSinglePoint(risk)
       ? isSinglePoint(entry)

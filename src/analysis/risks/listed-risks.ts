@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { combineFixes } from "./combine-fixes.ts";
 import { type MergedRisk, mergeSets, unmerged } from "./merge-sets.ts";
@@ -31,11 +31,11 @@ const entriesOf = memoize((risks: readonly Risk[]): readonly RiskEntry[] => {
   const merged = mergeSets(risks);
   const mergedOf = new Map(merged.flatMap((each) => unmerged(each).map((risk) => [risk, each])));
   const rootOf = (risk: Risk): Risk => mergedOf.get(causeOf(risk, risks) ?? risk) ?? risk;
-  const problems = [...groupBy(merged, (risk) => problemOf(rootOf(risk))).values()].map(withOutageFirst);
+  const problems = [...Map.groupBy(merged, (risk) => problemOf(rootOf(risk))).values()].map(withOutageFirst);
   const byRank = ascending(([lead]: readonly MergedRisk[]) => (lead === undefined ? 0 : merged.indexOf(lead)));
   const firstSinglePoint = problems.findIndex(isSinglePointOutage);
   const followers = new Set(firstSinglePoint < 0 ? [] : problems.slice(firstSinglePoint));
-  const patterns = groupBy(problems, (own) => patternOf(own, followers.has(own)));
+  const patterns = Map.groupBy(problems, (own) => patternOf(own, followers.has(own)));
   return [...patterns.values()].flatMap((own) => toEntry(own.toSorted(byRank)));
 });
 
@@ -46,7 +46,7 @@ export const membersOf = (entry: RiskEntry): readonly Risk[] => (entry.members ?
 export function splitOverloads(entries: readonly RiskEntry[]): readonly RiskEntry[] {
   return entries.flatMap((entry) => {
     if (!isOverload(entry)) return entry;
-    const problems = groupBy(entry.members ?? [entry], problemOf);
+    const problems = Map.groupBy(entry.members ?? [entry], problemOf);
     return [...problems.values()].flatMap((risks) => listedRisks(risks.flatMap(unmerged)));
   });
 }

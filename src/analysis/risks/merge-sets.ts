@@ -3,7 +3,7 @@ import { applyEach } from "#src/core/design/commands/command-result.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { outageOf } from "./risk-failure.ts";
 
 /** A risk of one component, or the same risk of a set's equal members, with the set's text and its first member's ID. */
@@ -25,7 +25,7 @@ export function elementsOf(risk: MergedRisk): readonly [nodes: readonly string[]
 
 /** Merges the risks that a set's members share. They stay separate if one is missing, or is accepted by itself. */
 export function mergeSets(risks: readonly Risk[]): readonly MergedRisk[] {
-  return [...groupBy(risks, (risk) => risk.set?.key ?? risk).values()].flatMap((merged): readonly MergedRisk[] => {
+  return [...Map.groupBy(risks, (risk) => risk.set?.key ?? risk).values()].flatMap((merged): readonly MergedRisk[] => {
     const first = merged.find((risk) => findingKey(risk) === risk.set?.key);
     if (first?.set?.riskCount !== merged.length) return merged;
     if (merged.some(({ acknowledged }) => acknowledged !== first.acknowledged)) return merged;

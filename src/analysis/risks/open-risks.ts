@@ -1,7 +1,7 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { groupBy, idsOf } from "#src/core/util/collections.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import { outageOf } from "./risk-failure.ts";
@@ -44,7 +44,7 @@ function lackingSpareCapacity({ rule, nodes, cause, outageUnderLoad }: Risk): re
   return spareCapacityRules.includes(rule) ? [cause ?? subject] : [];
 }
 
-const groupByCause = memoize((risks: readonly Risk[]) => groupBy(risks, ({ nodes }) => nodes[0]));
+const groupByCause = memoize((risks: readonly Risk[]) => Map.groupBy(risks, ({ nodes }) => nodes[0]));
 
 /** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
 export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {

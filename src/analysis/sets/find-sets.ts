@@ -1,7 +1,7 @@
 import type { Catalog } from "#src/core/component-api/kind.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { rateKeys } from "#src/core/design/guesses.ts";
-import { groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { lookUpAll, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { type Division, divisionsAt } from "./divisions.ts";
 import { type Arrow, type Box, type Drawing, drawingOf, isLeftOpen, nameTokensOf } from "./drawing.ts";
@@ -35,7 +35,7 @@ const setsOfModeled = memoize((design: Design, catalog: Catalog): NodeSets => {
 /** A primary's replicas are always a set. */
 function replicaDivisions(design: Design, catalog: Catalog, { boxes }: Drawing): readonly Division[] {
   const primaries = primariesOfReplicas(design, catalog);
-  const groups = groupBy(primaries.keys(), (id) => primaries.get(id));
+  const groups = Map.groupBy(primaries.keys(), (id) => primaries.get(id));
   const isRead = ({ source }: Arrow): boolean => source.kind.role !== "store" && source.kind.role !== "replica";
   return [...groups.values()].flatMap((ids) => {
     const members = lookUpAll(boxes, ids);

@@ -21,7 +21,7 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
-import { appendTo, getOrCreate, minOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, minOf, sumBy } from "#src/core/util/collections.ts";
 import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
@@ -160,7 +160,7 @@ export class FluidNetwork implements TimingSource {
         const perMessage = Math.min(1, (this.sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
         return [edge, Math.max(0, kept) * perMessage * (1 - fraction)] as const;
       });
-      const owed = getOrCreate(this.#owed, key, () => new OwedCalls());
+      const owed = this.#owed.getOrInsertComputed(key, () => new OwedCalls());
       owed.record(queue.length, added);
       const { count, peaksIn } = owed.displace(queue, isOwnLimit ? weight : 1, seconds);
       queue.displaced = count;

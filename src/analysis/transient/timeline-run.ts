@@ -9,7 +9,7 @@ import {
 import type { Variant } from "#src/analysis/what-if/variant.ts";
 import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { appendTo, ascending, getOrCreate, keyBy, minOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, keyBy, minOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
 import { FluidNetwork } from "./fluid-network.ts";
@@ -219,7 +219,13 @@ export class TimelineRun {
       // A backlog that grows under normal traffic never drains.
       const isStuck = growth > 0 && (this.backlogs.has(key) || (entrySize > 0 && isMoreLoad(arrivals.value, rate)));
       if (!isAbove && !isStuck) continue;
-      const record = getOrCreate(this.backlogs, key, () => ({ node, broker, peak: 0, latest: 0, emptyAtMs: null }));
+      const record = this.backlogs.getOrInsertComputed(key, () => ({
+        node,
+        broker,
+        peak: 0,
+        latest: 0,
+        emptyAtMs: null,
+      }));
       const count = entrySize * (length + expiring + displaced);
       record.peak = Math.max(record.peak, count);
       record.latest = count;
@@ -237,7 +243,7 @@ export class TimelineRun {
   /** Returns the messages that overflowed or expired in the step. A broker keeps only those within its retention. */
   #lostFrom({ queue, retentionMs, failsSenders }: Inbox, fromMs: number): number {
     const { key, entrySize } = queue.settings;
-    const steps = getOrCreate(this.#arrivals, key, () => []);
+    const steps = this.#arrivals.getOrInsertComputed(key, () => []);
     steps.push({ fromMs, toMs: this.atMs, perMs: queue.arrivals.value / 1000 });
     const oldestMs = this.atMs - retentionMs;
     const retained = (): number =>

@@ -8,7 +8,7 @@ import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { isOverloadedOrBlocked, type NodeLoad } from "#src/core/results/loads-report.ts";
-import { getOrCreate, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { bisect, clamp } from "#src/core/util/numbers.ts";
 import type { QuantityKey, ResourceLimit } from "./resource-limits.ts";
@@ -274,7 +274,7 @@ export class Estimator {
   #highestUtilization(limits: readonly ResourceLimit[], isAtMaxCount = false): Sampled {
     const highest = this.#column(0);
     for (const limit of limits) {
-      const column = getOrCreate(this.#utilizations, limit, () => this.#utilization(limit));
+      const column = this.#utilizations.getOrInsertComputed(limit, () => this.#utilization(limit));
       const growth = (isAtMaxCount && limit.growth?.(Number.POSITIVE_INFINITY)) || 1;
       for (let sample = 0; sample < highest.length; sample++)
         highest[sample] = Math.max(Number(highest[sample]), Number(column[sample]) / growth);
@@ -301,7 +301,7 @@ export class Estimator {
     const input = this.#inputs.get(key);
     const values = input && this.#samples.values(input);
     if (!input || !values) return one;
-    return getOrCreate(scalesByValues, values, () => fromColumn(values.map((value) => scaleAt(input, value))));
+    return scalesByValues.getOrInsertComputed(values, () => fromColumn(values.map((value) => scaleAt(input, value))));
   }
 
   #column(value: number): Float64Array {

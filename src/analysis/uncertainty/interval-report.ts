@@ -4,7 +4,6 @@ import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import type { Variant } from "#src/analysis/what-if/variant.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { InputReference } from "#src/core/results/likely-ranges.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { availabilityOf, resultOf } from "./measures.ts";
 import { seededSamples, solveWith, valueIn, valuesOf } from "./samples.ts";
@@ -115,7 +114,7 @@ export function intervalReport(solved: SolvedState, count = 200): IntervalReport
       high,
     })),
     figures: summaries,
-    breaksFirst: [...groupBy(results, ({ bottleneck }) => bottleneck)]
+    breaksFirst: [...Map.groupBy(results, ({ bottleneck }) => bottleneck)]
       .flatMap(([node, { length }]) => (node === undefined ? [] : { node, share: length / results.length }))
       .sort((a, b) => b.share - a.share || (a.node < b.node ? -1 : 1)),
   };

@@ -1,4 +1,4 @@
-import { appendTo, ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { Estimator, type EstimatorModel, isEstimated, type MeasuredEffect } from "./estimator.ts";
 import type { Measure } from "./measures.ts";
@@ -15,7 +15,7 @@ interface Probe {
 /** A user's range can be on any setting, so it's probed on both sides. A default's effect is close to a power law. */
 export function planProbes(inputs: readonly UncertainInput[]): readonly Probe[] {
   const unknown = inputs.filter((input) => !isEstimated(input));
-  return [...groupBy(unknown, ({ group }) => group).values()].flatMap((group) => {
+  return [...Map.groupBy(unknown, ({ group }) => group).values()].flatMap((group) => {
     // Probe a default on the side that lowers the load, because an overload would hide its effect on latency.
     const lighter = /^(hitRatio|coveredRatio|skew)$/.test(group[0]?.setting ?? "") ? 0.8 : 0.2;
     const probabilities = group[0]?.basis === "range" ? [0.02, 0.2, 0.8, 0.98] : [lighter];

@@ -8,7 +8,7 @@ import { displayedSettings } from "#src/core/component-api/displayed-settings.ts
 import type { Design } from "#src/core/design/document.ts";
 import { journeyPhrase, nodeName } from "#src/core/design/names.ts";
 import type { LikelyMetric, RankedInput } from "#src/core/results/likely-ranges.ts";
-import { descending, getOrCreate, groupBy, idsOf, maxBy, totalsBy } from "#src/core/util/collections.ts";
+import { descending, idsOf, maxBy, totalsBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -34,7 +34,7 @@ function findEqualInputs({ design, catalog }: SolvedState, inputs: readonly Unce
   const keyOf = ({ id, setting, group }: UncertainInput): string =>
     JSON.stringify([equalMembers(design, catalog, id)[0], setting, group]);
   const ofNodes = inputs.filter(({ of }) => of === "node");
-  const sets = [...groupBy(ofNodes, keyOf).values()].filter(({ length }) => length > 1);
+  const sets = [...Map.groupBy(ofNodes, keyOf).values()].filter(({ length }) => length > 1);
   return new Map(sets.flatMap((set) => set.map((input) => [input, set])));
 }
 
@@ -46,7 +46,7 @@ const setSwingColumns = new WeakMap<UncertainInput, Float64Array>();
 function swingsOf(model: EstimatorModel, measure: Measure, equals?: EqualInputs): readonly number[] {
   const { inputs } = model;
   const values: Samples["values"] = (input) =>
-    getOrCreate(equals?.has(input) ? setSwingColumns : swingColumns, input, () => {
+    (equals?.has(input) ? setSwingColumns : swingColumns).getOrInsertComputed(input, () => {
       const column = new Float64Array(2 * inputs.length + 1).fill(input.value);
       const ends = [input.quantile(0.1), input.quantile(0.9)];
       for (const varied of equals?.get(input) ?? [input]) column.set(ends, 2 * inputs.indexOf(varied) + 1);
@@ -108,14 +108,15 @@ export function rankInputs(
     return finite.length === 0 ? 0 : Math.log(sampleQuantile(finite, 0.9) / sampleQuantile(finite, 0.1));
   }
   const widths = new Map<Measure, number>();
-  return [...groupBy(effects, ({ input }) => input.group).values()]
+  return [...Map.groupBy(effects, ({ input }) => input.group).values()]
     .flatMap((group) => maxBy(group, strength) ?? [])
     .filter((effect) => strength(effect) > 0)
     .sort(descending(strength))
     .slice(0, maxInputs)
     .map(({ input, metric, model, measure, weight, swing }) => {
       const narrowing =
-        getOrCreate(widths, measure, () => widthOf(model, measure, [])) - widthOf(model, measure, equalsOf(input));
+        widths.getOrInsertComputed(measure, () => widthOf(model, measure, [])) -
+        widthOf(model, measure, equalsOf(input));
       const score = input.basis === "calibrated" ? 0 : weight * (Math.max(0, narrowing) + swingWeight * swing);
       return { input, metric, score };
     })

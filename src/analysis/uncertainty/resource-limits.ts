@@ -9,7 +9,7 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { limiterSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
-import { addTo, groupBy, maxOf, sum } from "#src/core/util/collections.ts";
+import { addTo, maxOf, sum } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 
 export type QuantityKey = `${string} ${ScaledQuantity | "network"}`;
@@ -81,7 +81,7 @@ export function resourceLimitsOf(state: SolvedState): readonly ResourceLimit[] {
     }));
   });
   // The reported saturation loads also cover uneven traffic and downstream queueing.
-  return [...groupBy(limits, ({ node }) => node)].flatMap(([node, own]) => {
+  return [...Map.groupBy(limits, ({ node }) => node)].flatMap(([node, own]) => {
     const point = report.breakingLoads.find((each) => each.node === node && each.waitsFor === undefined);
     const factor = point === undefined ? 1 : 1 / point.load / maxOf(own, (each) => each.utilization);
     return own.map((each) => ({ ...each, utilization: each.utilization * factor }));
@@ -92,7 +92,7 @@ export function resourceLimitsOf(state: SolvedState): readonly ResourceLimit[] {
 export function withGrowth({ design, analysis }: SolvedState, limits: readonly ResourceLimit[]): ResourceLimit[] {
   const { resolved } = analysis.compiled;
   const fleetOf = fleetsOf(resolved);
-  return [...groupBy(limits, ({ node }) => node)].flatMap(([id, own]) => {
+  return [...Map.groupBy(limits, ({ node }) => node)].flatMap(([id, own]) => {
     const [drawn, node] = [design.nodes.get(id), resolved.nodeById.get(id)];
     if (!drawn || !node?.serving || !isAutoSized(drawn, node.kind) || node.serving.instances < 2) return own;
     const grows = ({ station, isBlocking }: Resource): boolean =>

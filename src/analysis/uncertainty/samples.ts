@@ -5,7 +5,6 @@ import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { evaluateVariant, type Variant } from "#src/analysis/what-if/variant.ts";
 import type { Spread } from "#src/core/component-api/default-ranges.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { applyVariations, type Variation } from "./apply-variations.ts";
 import { stratifiedSample } from "./sampling.ts";
 import { multipleAt, scaleAt, type UncertainInput } from "./uncertain-inputs.ts";
@@ -30,7 +29,7 @@ export const centralSample: Samples = { count: 0, values: () => null, multiples:
 export function seededSamples(count: number): Samples {
   const columns = new Map<string, Float64Array>();
   function draw(group: string, key: string, quantile: (probability: number) => number, central: number): Float64Array {
-    return getOrCreate(columns, `${group}: ${key} ${central}`, () => {
+    return columns.getOrInsertComputed(`${group}: ${key} ${central}`, () => {
       const column = new Float64Array(count + 1).fill(central);
       column.set(stratifiedSample(count, Number.parseInt(checksum(group).slice(-8), 16)).map(quantile), 1);
       return column;
@@ -40,7 +39,7 @@ export function seededSamples(count: number): Samples {
   return {
     count,
     values: (input) =>
-      getOrCreate(byInput, input, () => draw(input.group, input.range.join(), input.quantile, input.value)),
+      byInput.getOrInsertComputed(input, () => draw(input.group, input.range.join(), input.quantile, input.value)),
     multiples: (group, spread) =>
       fromColumn(draw(group, `${spread.low} ${spread.high}`, (level) => multipleAt(spread, level), 1)),
   };

@@ -1,7 +1,7 @@
 import { sharesStorage } from "#src/analysis/compile/resolve/replica-topology.ts";
 import { nodeIndexOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { ScenarioState } from "#src/analysis/compile/scenario.ts";
-import { groupBy, minBy } from "#src/core/util/collections.ts";
+import { minBy } from "#src/core/util/collections.ts";
 import type { Baseline } from "./baseline.ts";
 import { type Outage, outageOfEffects } from "./outage.ts";
 import type { DataLoss } from "./outage-impact-types.ts";
@@ -34,7 +34,7 @@ export function computeDataLoss(
     ({ primary, node }) => promotedFraction(primary) > 0 && !down.has(node),
   );
   const losses: Omit<DataLoss, "meetsRecoveryPoint">[] = [];
-  for (const [node, replicas] of groupBy(survivors, ({ primary }) => primary)) {
+  for (const [node, replicas] of Map.groupBy(survivors, ({ primary }) => primary)) {
     const newest = minBy(replicas, ({ lagMs }) => lagMs.p99 ?? Number.POSITIVE_INFINITY);
     if (newest?.mode !== "asynchronous" || newest.appliesPerSecond === 0) continue;
     if (replicas.some((replica) => sharesStorage(resolved.design, node, replica.node))) continue;

@@ -8,7 +8,7 @@ import { journeyLabel, journeyPhrase, nodeName, nodeNames } from "#src/core/desi
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { isDown, sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { ascending, groupBy, maxBy } from "#src/core/util/collections.ts";
+import { ascending, maxBy } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatCount,
@@ -252,7 +252,7 @@ export function describeLoadImpact(design: Design, consequence: Consequence): re
   const direct = saturated.filter(({ round, blockedBy }) => round === 1 && blockedBy === undefined);
   if (direct.length > 0)
     lines.push(`${listUtilizations(design, direct)} ${direct.length === 1 ? "is" : "are"} overloaded.`);
-  for (const [cause, blocked] of groupBy(saturated, ({ blockedBy }) => blockedBy))
+  for (const [cause, blocked] of Map.groupBy(saturated, ({ blockedBy }) => blockedBy))
     if (cause !== undefined)
       lines.push(
         `${listNodes(design, blocked)} ${blocked.length === 1 ? "is" : "are"} blocked by ${nodeName(design, cause)}.`,

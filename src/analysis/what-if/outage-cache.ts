@@ -2,7 +2,7 @@ import { outgoingEdges, type ResolvedNode } from "#src/analysis/compile/resolve/
 import type { ScenarioState } from "#src/analysis/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { appendTo, getOrCreate, isObject } from "#src/core/util/collections.ts";
+import { appendTo, isObject } from "#src/core/util/collections.ts";
 import { noImpact } from "./assess-outage.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
@@ -48,7 +48,7 @@ export class OutageCache {
     // An outage of nodes that no journey visits has no impact.
     if (!touched.some((node) => groups.isVisited(node))) return noImpact(this.#baseline, outage);
     const subgraph = groups.subdesignFor(touched);
-    const shape = getOrCreate(this.#shapes, subgraph, () => canonicalize(subgraph, state));
+    const shape = this.#shapes.getOrInsertComputed(subgraph, () => canonicalize(subgraph, state));
     const representative = this.#representatives.get(outage.target) ?? outage.target;
     const key = `${outage.scope} ${shape.ids.indexOf(representative)} ${shape.text}`;
     const known = this.#results.get(key);
@@ -148,7 +148,7 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
       demandPerSecond.toPrecision(10),
       demandUtilization.toPrecision(10),
     ]);
-    const representative = getOrCreate(first, key, () => node.node.id);
+    const representative = first.getOrInsertComputed(key, () => node.node.id);
     found.set(node.node.id, representative);
   }
   return found;

@@ -9,7 +9,7 @@ import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
-import { getOrCreate, maxBy, maxOf, minOf } from "#src/core/util/collections.ts";
+import { maxBy, maxOf, minOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { computeBacklogs, computeDownstreamDrains } from "./backlogs.ts";
 import type { Baseline } from "./baseline.ts";
@@ -147,7 +147,7 @@ interface Flows {
 const flowsCache = new WeakMap<Baseline, Flows>();
 
 function flowsOf(baseline: Baseline): Flows {
-  return getOrCreate(flowsCache, baseline, () => {
+  return flowsCache.getOrInsertComputed(baseline, () => {
     const { prepared, compiled } = baseline.analysis;
     const { model, graph } = prepared;
     const conditions = withoutAsyncCalls(model, prepared.conditions);

@@ -4,14 +4,13 @@ import { type Catalog, resolveNodes } from "#src/analysis/compile/resolve/resolv
 import { JourneyGroups } from "#src/analysis/compile/results/journey-groups.ts";
 import { applyEffects, isTargetedBy, type ScenarioState } from "#src/analysis/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 
 const groupsCache = new WeakMap<PreparedAnalysis, JourneyGroups>();
 
 /** Returns a lookup of the journeys that a change to a node can affect. It's cached per analysis. */
 export function journeyGroupsOf(analysis: PreparedAnalysis): JourneyGroups {
-  return getOrCreate(groupsCache, analysis, () => new JourneyGroups(analysis));
+  return groupsCache.getOrInsertComputed(analysis, () => new JourneyGroups(analysis));
 }
 
 /** Returns the part of the analyzed design that the effects can affect. */

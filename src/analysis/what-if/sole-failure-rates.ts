@@ -3,7 +3,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { descending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, sumBy, unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Baseline } from "./baseline.ts";
@@ -35,10 +35,10 @@ export function soleFailureRates(
   const { state: usual, resolved, model } = analysis.compiled;
   const usualJourneys = once(() => solveModel(analysis.prepared, load, { details: false }).journeys);
   const applied = once(() => applyEffects(usual, effects, catalog));
-  const byOwner = once(() => groupBy(resolved.nodes, ({ node }) => ownerId(node.id)));
+  const byOwner = once(() => Map.groupBy(resolved.nodes, ({ node }) => ownerId(node.id)));
   const rates = new Map<string, number>();
   return (id) =>
-    getOrCreate(rates, id, () => {
+    rates.getOrInsertComputed(id, () => {
       const during = applied();
       if (!during.ok) throw new Error(during.problem.message);
       const { design, down, instancesLeft, failedInstances, zoneLosses } = during.value;

@@ -26,7 +26,6 @@ import type { CostReport } from "#src/core/results/cost-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
 import { minStableSeconds, passesAsRead } from "#src/core/results/verdict-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
@@ -98,8 +97,7 @@ export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1
     return valueOrNull(variant);
   };
   if (change.isOneOff === true || edits.length + effects.length === 0) return create();
-  const { designIds, entries } = getOrCreate(
-    caches,
+  const { designIds, entries } = caches.getOrInsertComputed(
     base,
     (): VariantCache => ({
       designIds: new WeakMap(),
@@ -107,7 +105,7 @@ export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1
     }),
   );
   const entry = entries.getOrCreate(
-    JSON.stringify([getOrCreate(designIds, design, () => nextDesignId++), edits, effects]),
+    JSON.stringify([designIds.getOrInsertComputed(design, () => nextDesignId++), edits, effects]),
     () => ({ variant: create() }),
     () => design.nodes.size,
   );
@@ -142,7 +140,7 @@ const deployedBases = new WeakMap<PreparedAnalysis, VariantBase>();
 /** Returns a base whose variants keep the analysis's instance counts and failures. */
 export function deployedBase(analysis: PreparedAnalysis, catalog: Catalog): VariantBase {
   const { state } = analysis.compiled;
-  return getOrCreate(deployedBases, analysis, () => ({ design: state.design, catalog, scenario: state }));
+  return deployedBases.getOrInsertComputed(analysis, () => ({ design: state.design, catalog, scenario: state }));
 }
 
 /** Evaluates effects, such as an outage, on the deployed design. The variant has only the journeys that they affect. */

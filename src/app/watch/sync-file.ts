@@ -1,6 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
@@ -19,7 +18,7 @@ const printouts = new WeakMap<Design, { readonly text: string; readonly printed:
 
 async function print(design: Design, { isText }: FileLink): Promise<{ text: string; printed: string }> {
   const text = printouts.get(design)?.text ?? (await printContent(design, isText));
-  return getOrCreate(printouts, design, () => ({ text, printed: checksum(text) }));
+  return printouts.getOrInsertComputed(design, () => ({ text, printed: checksum(text) }));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { groupBy, keyBy } from "#src/core/util/collections.ts";
+import { keyBy } from "#src/core/util/collections.ts";
 import type { ChosenFile } from "#src/editor/import/import-engine.ts";
 import type { Repository } from "#src/io/files/read-files.ts";
 import { baseName, folderOf, joinPath } from "#src/io/import/paths.ts";
@@ -13,7 +13,7 @@ export function nearbyRepository(files: readonly ChosenFile[]): Repository | nul
   const origin = nearby[0]?.origin;
   if (origin === undefined) return null;
   const byPath = keyBy(nearby, ({ path }) => joinPath(origin, path));
-  const byFolder = groupBy(byPath.keys(), folderOf);
+  const byFolder = Map.groupBy(byPath.keys(), folderOf);
   const budget = { ...folderLimits };
   return {
     list: (folder) => (byFolder.get(joinPath(origin, folder)) ?? []).map(baseName),

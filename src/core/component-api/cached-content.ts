@@ -15,7 +15,6 @@ import {
 } from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeHints } from "./kind.ts";
 import { type MemorySettings, objectsThatFit } from "./memory-layout.ts";
 import type { VisitContext } from "./visit-context.ts";
@@ -228,8 +227,7 @@ const hitRatioCache = new WeakMap<ContentSettings, number>();
  */
 export function hitRatioOf(settings: ContentSettings): number {
   if (settings.hitRatio !== null) return settings.hitRatio;
-  return getOrCreate(
-    hitRatioCache,
+  return hitRatioCache.getOrInsertComputed(
     settings,
     () => computeCache(contentOf(settings), null, settings.readsPerSecond).cache.hitRatio,
   );

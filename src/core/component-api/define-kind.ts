@@ -2,7 +2,7 @@ import * as v from "valibot";
 import type { SettingError } from "#src/core/design/kind-directory.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { definedFields, getOrCreate, keyBy, type UnknownRecord, unique } from "#src/core/util/collections.ts";
+import { definedFields, keyBy, type UnknownRecord, unique } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { embeddedCost } from "./cost.ts";
@@ -113,7 +113,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     const results = new WeakMap<object, Result>();
     return (raw: unknown): Result => {
       const settings = parse(raw);
-      return getOrCreate(results, settings, () => compute(settings, raw));
+      return results.getOrInsertComputed(settings, () => compute(settings, raw));
     };
   }
 

@@ -1,4 +1,4 @@
-import { groupBy, indexById, lookUpAll, mapValues } from "#src/core/util/collections.ts";
+import { indexById, lookUpAll, mapValues } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { omit } from "./commands/command-result.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
@@ -32,7 +32,10 @@ export async function computeAutoLayout(
 ): Promise<Placement | null> {
   let current = design;
   // Nodes in different containers get separate layouts, so that each stays in its container.
-  for (const roots of groupBy(rootsOf(design, selected, isContainer), (id) => design.nodes.get(id)?.parent).values()) {
+  for (const roots of Map.groupBy(
+    rootsOf(design, selected, isContainer),
+    (id) => design.nodes.get(id)?.parent,
+  ).values()) {
     const laidOut = withPlacements(current, await layOut(subgraphOf(current, roots)));
     current = withCornerRestored(current, laidOut, roots, isContainer);
     current = withPlacements(current, growContainers(current, roots, isContainer));

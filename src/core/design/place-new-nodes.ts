@@ -1,4 +1,4 @@
-import { appendTo, descending, groupBy, maxOf, unique } from "#src/core/util/collections.ts";
+import { appendTo, descending, maxOf, unique } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode, Position } from "./document.ts";
 import { annotationSize, relativeBoxOf } from "./geometry/annotation-text.ts";
 import {
@@ -61,7 +61,7 @@ function placeAround(
   const { isContainer, center = zeroPoint, viewport = defaultViewport } = options;
   const draft = new PlacementDraft(isContainer);
   const { positions, sizes, boxes } = draft;
-  const children = groupBy(design.nodes.values(), ({ parent = null }) => parent);
+  const children = Map.groupBy(design.nodes.values(), ({ parent = null }) => parent);
   const links = linksByLevel(design, options);
   // Frames aren't in the way, because nodes can go inside them.
   const notes = [...design.annotations.values()].filter(

@@ -1,4 +1,3 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position, TableName } from "./document.ts";
 import { tableNames } from "./document.ts";
@@ -166,11 +165,11 @@ export function journeySources({ journeys }: Design): string[] {
 }
 
 export function groupEdgesBySource({ edges }: Design): Map<string, DesignEdge[]> {
-  return groupBy(edges.values(), ({ source }) => source);
+  return Map.groupBy(edges.values(), ({ source }) => source);
 }
 
 export function groupNodesByParent({ nodes }: Design): Map<string | undefined, DesignNode[]> {
-  return groupBy(nodes.values(), ({ parent }) => parent);
+  return Map.groupBy(nodes.values(), ({ parent }) => parent);
 }
 
 /** Returns true if a connection has a step number, or a journey is marked to supply them. */

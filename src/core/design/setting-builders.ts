@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 
 export interface SettingField {
   readonly name: string;
@@ -278,7 +278,7 @@ export function fieldsOf<Name extends string>(
   const names = Object.keys(settings) as Name[];
   return names.map((name) => {
     const schema = settings[name];
-    const field = getOrCreate(fieldCache, schema, () => v.safeParse(fieldShape, metadataOf(schema)["field"]));
+    const field = fieldCache.getOrInsertComputed(schema, () => v.safeParse(fieldShape, metadataOf(schema)["field"]));
     if (!field.success) throw new Error(`Setting "${name}" has no form metadata.`);
     return { name, ...field.output };
   });

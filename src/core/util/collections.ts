@@ -87,17 +87,8 @@ export function sameEntries<Key, Value>(first: ReadonlyMap<Key, Value>, second: 
   return first.size === second.size && [...first].every(([key, value]) => second.get(key) === value);
 }
 
-/** Groups and their members keep the order of `items`. */
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) appendTo(groups, keyOf(item), item);
-  return groups;
-}
-
 export function appendTo<Key, Item>(groups: Map<Key, Item[]>, key: NoInfer<Key>, item: NoInfer<Item>): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [item]);
-  else group.push(item);
+  groups.getOrInsertComputed(key, () => []).push(item);
 }
 
 /** Sums the amounts of the items that have the same key. Without `amountOf`, it counts them. */
@@ -116,19 +107,6 @@ export function addTo<Key>(totals: Map<Key, number>, key: NoInfer<Key>, amount: 
   const total = (totals.get(key) ?? 0) + amount;
   totals.set(key, total);
   return total;
-}
-
-/** Works with a `Map` or a `WeakMap`. Null counts as a stored value, but undefined doesn't. */
-export function getOrCreate<Key, Value>(
-  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
-  key: NoInfer<Key>,
-  create: () => NoInfer<Value>,
-): Value {
-  const stored = map.get(key);
-  if (stored !== undefined) return stored;
-  const created = create();
-  map.set(key, created);
-  return created;
 }
 
 /** Runs a generator without pausing and returns its result. */

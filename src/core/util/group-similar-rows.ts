@@ -1,4 +1,3 @@
-import { groupBy } from "./collections.ts";
 import { roundToDigits } from "./numbers.ts";
 
 /** Rows that differ only in the component they describe. `row` is the first one in report order. */
@@ -18,7 +17,7 @@ export function groupSimilarRows<Row extends object>(
   rows: readonly Row[],
   ignoredFields: readonly (keyof Row & string)[],
 ): readonly SimilarRowGroup<Row>[] {
-  const groups = groupBy(rows, (row) =>
+  const groups = Map.groupBy(rows, (row) =>
     JSON.stringify(row, (name, value: unknown) =>
       (ignoredFields as readonly string[]).includes(name)
         ? undefined

@@ -1,5 +1,5 @@
-import { expect, test, vi } from "vitest";
-import { definedFields, getOrCreate, groupBy, maxBy, minBy, sum, sumBy, totalsBy } from "./collections.ts";
+import { expect, test } from "vitest";
+import { definedFields, maxBy, minBy, sum, sumBy, totalsBy } from "./collections.ts";
 import { postOrder, reachableFrom } from "./graph.ts";
 import { memoize } from "./memoize.ts";
 import { bisect, clamp, firstInteger, lastInteger } from "./numbers.ts";
@@ -13,17 +13,6 @@ test("picks the first extreme item if scores tie or are infinite", () => {
   expect(maxBy(["a", "bb", "cc"], (text) => text.length)).toBe("bb");
   expect(minBy(["a", "b"], () => Number.POSITIVE_INFINITY)).toBe("a");
   expect(minBy([], Number)).toBeUndefined();
-});
-
-test("keeps the input order of groups and members", () => {
-  expect([...groupBy([3, 2, 1], (value) => value % 2).values()]).toEqual([[3, 1], [2]]);
-});
-
-test("creates a value once, even if it's null", () => {
-  const cache = new Map<string, null>();
-  const create = vi.fn(() => null);
-  for (const key of ["a", "a", "b"]) getOrCreate(cache, key, create);
-  expect(create).toHaveBeenCalledTimes(2);
 });
 
 test("visits each vertex of a cycle once, nearest first", () => {

@@ -1,5 +1,3 @@
-import { getOrCreate } from "./collections.ts";
-
 /**
  * Caches a function's results by the identity of its first argument, for as long as that object lives. The object must
  * not change, and the other arguments must be the same in every call with it.
@@ -9,5 +7,5 @@ export function memoize<Key extends object, Others extends unknown[], Value>(
   compute: (key: Key, ...others: Others) => Value,
 ): (key: Key, ...others: Others) => Value {
   const results = new WeakMap<Key, Value>();
-  return (key, ...others) => getOrCreate(results, key, () => compute(key, ...others));
+  return (key, ...others) => results.getOrInsertComputed(key, () => compute(key, ...others));
 }

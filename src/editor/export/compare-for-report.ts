@@ -1,6 +1,5 @@
 import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { requestComparison } from "#src/editor/shared/comparison/request-comparison.ts";
 import { proposalGroups } from "#src/io/report/sections/proposals.ts";
@@ -14,9 +13,9 @@ const requests = new WeakMap<Design, Map<string, Comparisons>>();
 export function compareForReport(session: Session, shared: Design): Comparisons {
   const { stored, load } = session.getState();
   const groups = proposalGroups(shared);
-  const known = getOrCreate(requests, stored, () => new Map<string, Comparisons>());
+  const known = requests.getOrInsertComputed(stored, () => new Map<string, Comparisons>());
   const key = JSON.stringify([load, groups]);
-  return getOrCreate(known, key, () =>
+  return known.getOrInsertComputed(key, () =>
     Promise.all(groups.map((ids) => requestComparison(session, ids))).catch(() => {
       known.delete(key);
       return undefined;

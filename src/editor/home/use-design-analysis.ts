@@ -1,7 +1,6 @@
 import { createContext, useContext, useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { onResolved } from "#src/editor/widgets/schedule.ts";
 
 /** Analyzes an unopened design. Resolves to null if the design can't be analyzed. */
@@ -35,7 +34,7 @@ export function useDesignAnalysis(
   // biome-ignore lint/correctness/useExhaustiveDependencies: The result of `load` changes only with `version`.
   useEffect(() => {
     if (!isVisible) return;
-    const pending = getOrCreate(analysisCache, version, () => loadAndAnalyze(load, analyze));
+    const pending = analysisCache.getOrInsertComputed(version, () => loadAndAnalyze(load, analyze));
     const [oldest] = analysisCache.keys();
     if (analysisCache.size > maxCacheEntries && oldest !== undefined) analysisCache.delete(oldest);
     return onResolved(pending, (analysis) => setResult({ version, analysis }));

@@ -8,7 +8,7 @@ import { expandSelection } from "#src/core/design/fragment.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { groupBy, idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
+import { idsOf, lookUpAll, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -134,7 +134,7 @@ function formatSelectionCounts(nodeCount: number, edges: number, annotations: nu
 }
 
 function formatKindCounts(nodes: readonly DesignNode[]): string {
-  const groups = groupBy(nodes, ({ kind }) => kindTitle(kind).toLowerCase());
+  const groups = Map.groupBy(nodes, ({ kind }) => kindTitle(kind).toLowerCase());
   return [...groups].map(([title, { length }]) => (length === 1 ? title : `${length} × ${title}`)).join(", ");
 }
 

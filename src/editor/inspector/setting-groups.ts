@@ -3,7 +3,7 @@ import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { costGroup, type SettingField } from "#src/core/design/setting-builders.ts";
-import { ascending, excluding, groupBy, unique } from "#src/core/util/collections.ts";
+import { ascending, excluding, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import type { Option } from "#src/editor/widgets/fields/options.ts";
 
@@ -98,7 +98,7 @@ export function groupSettings(
   fields: readonly SettingField[],
   shown: readonly string[],
 ): ReadonlyMap<string, readonly SettingField[]> {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     fields.filter(({ name }) => !shown.includes(name)),
     ({ group }) => group || "More settings",
   );

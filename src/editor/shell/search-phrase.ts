@@ -1,4 +1,4 @@
-import { getOrCreate, isSubset } from "#src/core/util/collections.ts";
+import { isSubset } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 
 /** A query, label, or synonym in the forms that the command palette compares. */
@@ -44,7 +44,7 @@ const cachedPhrases = new Map<string, SearchPhrase>();
 
 /** Use this only for the app's own text, because the cache never shrinks. */
 export function cachedSearchPhrase(text: string): SearchPhrase {
-  return getOrCreate(cachedPhrases, text, () => toSearchPhrase(text));
+  return cachedPhrases.getOrInsertComputed(text, () => toSearchPhrase(text));
 }
 
 /** Returns true if `phrase` has every word of `subset`, in any order and inflection. */

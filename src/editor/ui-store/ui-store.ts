@@ -1,7 +1,6 @@
 import { useLayoutEffect } from "react";
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "./use-session.ts";
 
@@ -35,7 +34,7 @@ export function defineNullableSlice<State>(): Slice<State | null> {
 const sessionSlices = new WeakMap<Session, Map<Slice<unknown>, unknown>>();
 
 function sliceStore<State>(session: Session, slice: Slice<State>): StoreApi<State> {
-  const slices = getOrCreate(sessionSlices, session, () => new Map());
+  const slices = sessionSlices.getOrInsertComputed(session, () => new Map());
   let store = slices.get(slice) as StoreApi<State> | undefined;
   if (store === undefined) {
     store = createStore<State>(() => slice.createState(session));

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type {
@@ -73,7 +73,7 @@ export function createBackgroundAnalysisEngine(
     // Only a comparison needs the proposals, and they can refer to the images.
     const design = "ids" in question ? job.design : strippedDesignOf(job.design);
     const client = (isQueued(job) ? idle.shift() : idle.pop()) ?? createClient();
-    const designId = getOrCreate(designIds, design, () => ++designCount);
+    const designId = designIds.getOrInsertComputed(design, () => ++designCount);
     running.set(client, job);
     try {
       client.post({ type: "study", design, designId, question });

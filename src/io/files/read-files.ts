@@ -4,7 +4,7 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, ascending, definedFields, groupBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields, unique } from "#src/core/util/collections.ts";
 import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import { reject } from "../formats/format-reader.ts";
@@ -129,7 +129,7 @@ function readGraphs(
     if (file !== undefined && !isHidden) used.add(file);
     return file;
   };
-  const byFolder = groupBy(all, ({ path }) => folderOf(path));
+  const byFolder = Map.groupBy(all, ({ path }) => folderOf(path));
   const listFolder = (folder: string): readonly string[] => {
     const names = (byFolder.get(folder) ?? []).map(({ path }) => baseName(path));
     return unique([...names, ...(repository?.list(folder) ?? [])]);

@@ -5,7 +5,7 @@ import { busyCpus } from "#src/core/component-api/cpu-settings.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { definedFields, groupBy, hasKeys, maxBy } from "#src/core/util/collections.ts";
+import { definedFields, hasKeys, maxBy } from "#src/core/util/collections.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
@@ -132,7 +132,7 @@ export function applyCallerSizes({ nodes, edges }: Draft, sizesById: ReadonlyMap
     return intervalMs * failureThreshold;
   };
   const timeoutOf = (edge?: DesignEdge): number => Number(edge?.settings?.["timeoutMs"] ?? 0);
-  const outgoing = groupBy(
+  const outgoing = Map.groupBy(
     [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     ({ source }) => source,
   );

@@ -9,7 +9,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { withSwappedEnds } from "#src/core/design/geometry/course.ts";
 import { nodeName, nodeNames, recordName } from "#src/core/design/names.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
-import { definedFields, groupBy, mapValues } from "#src/core/util/collections.ts";
+import { definedFields, mapValues } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
@@ -19,7 +19,7 @@ type Added = ReadonlyMap<string, ImportedComponent>;
 /** Offers the connections that would bring traffic to idle components. The likely ones are on by default. */
 export function connectUnreached(design: Design, added: Added, rows: ImportRows): Design {
   let connected = design;
-  for (const [id, suggestions] of groupBy(suggestConnections(design), ({ target }) => target.record.id)) {
+  for (const [id, suggestions] of Map.groupBy(suggestConnections(design), ({ target }) => target.record.id)) {
     const [first] = suggestions;
     const { at, access, appearance } = added.get(id) ?? {};
     // A deployment declares each direction, and already has its likely calls.
@@ -58,7 +58,7 @@ export function checkCoverage(design: Design, added: Added, rows: ImportRows): C
     rows.warn({
       message: "The design is too large for Plimsoll to guess all its missing calls. Import one subsystem at a time.",
     });
-  for (const [isOmitted, ids] of groupBy(idle, (id) => omitted.has(id))) {
+  for (const [isOmitted, ids] of Map.groupBy(idle, (id) => omitted.has(id))) {
     const [names, pronoun] = [formatNameList(nodeNames(design, ids)), ids.length === 1 ? "it" : "them"];
     const fix = isOmitted ? `add ${pronoun} to a journey's route` : "add the missing connections or journeys";
     rows.warn({ message: `No traffic reaches ${names}. If requests use ${pronoun}, ${fix} after the import.` });

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /** A line without a direction. It's ignored if an end is missing. */
@@ -8,8 +7,8 @@ export function indexNeighbors<Vertex>(ties: readonly Tie<Vertex>[]): Map<Vertex
   const neighbors = new Map<Vertex, Set<Vertex>>();
   for (const [one, other] of ties) {
     if (one === undefined || other === undefined || one === other) continue;
-    getOrCreate(neighbors, one, () => new Set()).add(other);
-    getOrCreate(neighbors, other, () => new Set()).add(one);
+    neighbors.getOrInsertComputed(one, () => new Set()).add(other);
+    neighbors.getOrInsertComputed(other, () => new Set()).add(one);
   }
   return neighbors;
 }

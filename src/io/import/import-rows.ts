@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { ChangeRow, ChoiceRow, ImportChoices, PreviewRow, ToggleRow } from "./import-preview.ts";
 import { addWarning, type ImportWarning, type SourceLocation, type UnreadLimit } from "./imported-graph.ts";
@@ -36,7 +36,7 @@ export class ImportRows {
 
   /** Lists a component's sizes and limits that the design doesn't get, in one row per cause. */
   skipLimits({ id, name = id }: DesignNode, limits: readonly UnreadLimit[], location?: SourceLocation): void {
-    for (const [reason, group] of groupBy(limits, (limit) => limit.reason ?? "No matching setting")) {
+    for (const [reason, group] of Map.groupBy(limits, (limit) => limit.reason ?? "No matching setting")) {
       const at = group[0]?.at ?? location;
       const title = `${name}: ${unique(group.map(({ attribute }) => attribute)).join(", ")}`;
       this.skippedLimits.push({ id: `limit:${this.skippedLimits.length}`, title, reason, at });

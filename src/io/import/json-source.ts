@@ -1,6 +1,6 @@
 import { type ParseErrorCode, printParseErrorCode, visit } from "jsonc-parser";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { SourceFile } from "./graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
@@ -128,6 +128,6 @@ export function indexLines(
   const locations = new Map<string, SourceLocation>();
   const lineAt = createLineCounter(text);
   for (const match of text.matchAll(pattern))
-    getOrCreate(locations, keyOf(match), () => ({ file: path, line: lineAt(match.index) }));
+    locations.getOrInsertComputed(keyOf(match), () => ({ file: path, line: lineAt(match.index) }));
   return locations;
 }

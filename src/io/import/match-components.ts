@@ -2,7 +2,6 @@ import { kindDirectory } from "#library/catalog.ts";
 import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";
 import { maskOf } from "./mask-import-history.ts";
@@ -54,9 +53,9 @@ export function matchComponents(
   const matches = new Map<string, DesignNode>();
   const freeNodes = new Set(nodes.values());
   for (const { ofComponent, ofNode, needsUnique } of nodes.size === 0 ? [] : rules) {
-    const candidates = groupBy(freeNodes, (node) => identify(ofNode(node), kindDirectory.isContainer(node.kind)));
+    const candidates = Map.groupBy(freeNodes, (node) => identify(ofNode(node), kindDirectory.isContainer(node.kind)));
     const unmatched = graph.components.filter(({ key }) => !matches.has(key));
-    for (const [text, alike] of groupBy(unmatched, (each) => identify(ofComponent(each), each.isGroup))) {
+    for (const [text, alike] of Map.groupBy(unmatched, (each) => identify(ofComponent(each), each.isGroup))) {
       const found = candidates.get(text) ?? [];
       if (text === "" || (needsUnique && (found.length > 1 || alike.length > 1))) continue;
       for (const [index, { key }] of alike.entries()) {

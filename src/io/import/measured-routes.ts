@@ -3,7 +3,6 @@ import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { Route, RouteEntry } from "#src/core/design/route.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import type { ImportedJourney } from "./imported-graph.ts";
 import type { Link } from "./orient-connections.ts";
 
@@ -43,7 +42,7 @@ export function withRouteIds(
   }
 
   return journeys.map(({ route = [], ...journey }) => {
-    const entries = [...groupBy(route.flatMap(toEntry), ({ caller }) => caller).values()]
+    const entries = [...Map.groupBy(route.flatMap(toEntry), ({ caller }) => caller).values()]
       .filter(({ length }) => length === 1)
       .flat();
     return entries.length === 0 ? journey : { ...journey, route: entries };

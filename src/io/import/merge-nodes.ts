@@ -3,7 +3,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ancestorsOf, journeySources } from "#src/core/design/queries.ts";
-import { excluding, groupBy, idsOf } from "#src/core/util/collections.ts";
+import { excluding, idsOf } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import { type BuiltNode, fitDescription, type Layer } from "./build-nodes.ts";
@@ -82,7 +82,7 @@ function findRemovedKeys(layer: Layer, built: ReadonlyMap<string, BuiltNode>, is
   // A component that left the source has an outdated listing.
   const listed = [...matches.values()].filter(isOwn).flatMap(listedKeysOf);
   const knownKeys = new Set([...linked, ...listed]);
-  const membersByGroup = groupBy([...built.keys()], (key) => built.get(key)?.node.parent);
+  const membersByGroup = Map.groupBy([...built.keys()], (key) => built.get(key)?.node.parent);
   const removed = new Set<string>();
   // In reverse, members precede their groups.
   for (const [key, { node }] of [...built].reverse()) {

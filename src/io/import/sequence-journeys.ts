@@ -15,7 +15,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { directCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { findById, getOrCreate, groupBy, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, idsOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { edgesToReplica } from "../text-syntax/connect-hops.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
@@ -170,7 +170,7 @@ function splitByStart(
   { messages, exportedOperation }: ImportedSequence,
   { idOf, warn, operation: typedOperation }: SequenceContext,
 ): ReadonlyMap<Request, readonly SentMessage[]> {
-  const edges = groupBy(
+  const edges = Map.groupBy(
     [...design.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     ({ source, target }) => `${source} ${target}`,
   );
@@ -196,7 +196,11 @@ function splitByStart(
     let cause = (isPoll ? undefined : handled.get(message.parent)) ?? latest.get(source);
     if (cause === undefined) {
       if (starts.size > 0 && !starts.has(source) && roleAt(message.source) !== "source") continue;
-      const start = getOrCreate(starts, source, () => ({ target: source, runs: 1, operation: journeyOperation }));
+      const start = starts.getOrInsertComputed(source, () => ({
+        target: source,
+        runs: 1,
+        operation: journeyOperation,
+      }));
       cause = { start, request: start };
     }
     if (
@@ -217,7 +221,7 @@ function splitByStart(
     const runs = message.runs * (cause.scale ?? 1);
     const sent = { ...message, source, target, operation, runs, parent: cause.request };
     const hops = edge === undefined ? passThrough(design, sent) : [{ ...sent, edge }];
-    getOrCreate(flows, cause.start, () => []).push(...hops);
+    flows.getOrInsertComputed(cause.start, () => []).push(...hops);
     const arrivals = hops.filter((hop) => hop.target === target);
     const scale = (sumBy(arrivals, (hop) => hop.runs) || runs) / message.runs;
     const next = { start: cause.start, request: arrivals[0] ?? sent, scale };

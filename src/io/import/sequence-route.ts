@@ -2,7 +2,7 @@ import { roleOf } from "#src/analysis/inference/sketch.ts";
 import { forwardsRequests, picksPaths, routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { addTo, definedFields, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, definedFields, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { toLabel } from "./build-nodes.ts";
@@ -34,7 +34,7 @@ export function sequenceRoute(
   messages: readonly SentMessage[],
   isExact: boolean,
 ): Route {
-  const received = groupBy(
+  const received = Map.groupBy(
     [start, ...messages].filter(({ omitsCalls }) => !omitsCalls),
     ({ target }) => target,
   );
@@ -43,7 +43,7 @@ export function sequenceRoute(
     ({ edge: { settings = {} } }) => settings["mode"] !== "replication" && settings["condition"] !== "fallback",
   );
   const paths = numberPaths(design, listable);
-  return [...groupBy(listable, ({ source }) => source)].map(([caller, sent]) => {
+  return [...Map.groupBy(listable, ({ source }) => source)].map(([caller, sent]) => {
     const requests = received.get(caller) ?? [];
     const isRouter = !picksPaths(design, caller);
     const pathOf = (message: SentMessage): number | undefined => {
@@ -54,7 +54,7 @@ export function sequenceRoute(
         ? undefined
         : path;
     };
-    const steps = [...groupBy(mergeRepeats(sent, isExact, pathOf), ([first]) => first.parallel ?? first).values()];
+    const steps = [...Map.groupBy(mergeRepeats(sent, isExact, pathOf), ([first]) => first.parallel ?? first).values()];
     const isCache = roleAt(caller) === "cache";
     const isLookup = ({ target, operation }: SentMessage): boolean =>
       roleAt(target) === "cache" && operation === "read";
@@ -104,7 +104,7 @@ export function sequenceRoute(
 
 /** Gives each message to a router or proxy a path. Calls that share a router but end differently get different paths. */
 function numberPaths(design: Design, messages: readonly SentMessage[]): ReadonlyMap<Request, number> {
-  const caused = groupBy(messages, ({ parent }) => parent);
+  const caused = Map.groupBy(messages, ({ parent }) => parent);
   const isForwarded = ({ target }: SentMessage): boolean =>
     routableEdges(design, target).some(({ source }) => forwardsRequests(design, source));
   const paths = new Map<Request, number>();
@@ -131,7 +131,7 @@ function mergeRepeats(
 ): readonly Repeats[] {
   const merged: [SentMessage, ...SentMessage[]][] = [];
   const byKey = new Map<string, (typeof merged)[number]>();
-  for (const messages of groupBy(sent, ({ parent }) => parent).values()) {
+  for (const messages of Map.groupBy(sent, ({ parent }) => parent).values()) {
     const counts = new Map<string, number>();
     const added: typeof merged = [];
     for (const message of messages) {

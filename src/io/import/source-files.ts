@@ -1,5 +1,4 @@
 import type { DesignNode, Provenance } from "#src/core/design/document.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Layer } from "./build-nodes.ts";
 import { isInside } from "./paths.ts";
@@ -27,7 +26,7 @@ function findUnlisted({ graph: { components, listing }, matches, current, mainFi
   const origins = new Set(components.map(({ key, at }) => formatOrigin(key, at, mainFile)));
   const matched = new Set(matches.values());
   const kept = [...matched].filter(({ from = "" }) => origins.has(from));
-  const byKey = groupBy([...current.nodes.values()], (node) => parseOrigin(node)?.key);
+  const byKey = Map.groupBy([...current.nodes.values()], (node) => parseOrigin(node)?.key);
   const linked = reachableFrom(kept, (node) => linkedKeysOf(node).flatMap((key) => byKey.get(String(key)) ?? []));
   const isUnlisted = (file = ""): boolean =>
     !listing.missing.includes(file) && listing.folders.some((folder) => isInside(file, folder));

@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
-import { groupBy, joinNonEmpty, maxOf, minOf } from "#src/core/util/collections.ts";
+import { joinNonEmpty, maxOf, minOf } from "#src/core/util/collections.ts";
 import type { TextRange } from "../text-syntax/parsed-text.ts";
 import { type Comparison, findMismatches, onlyIn } from "./compare-text.ts";
 import { explicitFacts } from "./explicit-facts.ts";
@@ -39,7 +39,7 @@ export function addNodes(comparison: Comparison): readonly Patch[] {
     parent === undefined
       ? pathsOf(id).length > 0 || !(design.nodes.has(id) || connected.has(id))
       : design.nodes.get(id)?.parent === undefined;
-  const missing = groupBy([...wanted.nodes.values()].filter(isMissing), ({ parent }) => parent);
+  const missing = Map.groupBy([...wanted.nodes.values()].filter(isMissing), ({ parent }) => parent);
   const declare = (parent: string | undefined, indent: string): readonly string[] =>
     (missing.get(parent) ?? []).flatMap(({ id, kind }) => {
       const { bare, listed } = writeNodeFacts(wanted, id, pathsOf(id));

@@ -4,7 +4,7 @@ import { listedHolders, withMappedHolders } from "#src/core/design/entities/hold
 import { nextId } from "#src/core/design/ids.ts";
 import { itemTables } from "#src/core/design/removed/removed-items.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { groupBy, indexById, keyBy, mapValues } from "#src/core/util/collections.ts";
+import { indexById, keyBy, mapValues } from "#src/core/util/collections.ts";
 import { fromFacts, mapReferences, toFacts } from "../text-syntax/declarations/record-facts.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
 import { isPlainRate } from "./explicit-facts.ts";
@@ -59,7 +59,7 @@ export function bindReading(
     const ids = new Map<string, string>();
     function pair(free: Map<string, Item>, keys: readonly KeyOf<Item>[]): void {
       for (const keyOf of keys) {
-        const byKey = groupBy(free.values(), keyOf);
+        const byKey = Map.groupBy(free.values(), keyOf);
         for (const [id, item] of items) {
           const target = ids.has(id) ? undefined : byKey.get(keyOf({ ...item, ...translate(item) }))?.shift();
           if (target && free.delete(target.id)) ids.set(id, target.id);

@@ -1,6 +1,6 @@
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { entityFacts, explicitFacts, type FactTable, serviceRatesOf } from "./explicit-facts.ts";
 import { sliceOf } from "./text-patches.ts";
@@ -75,8 +75,8 @@ export interface Comparison extends Reading {
 }
 
 export function compareText(reading: Reading, wanted: Design): Comparison {
-  const mentions = groupBy(reading.mentions, ({ node }) => node);
-  const links = groupBy(reading.links, ({ edge }) => edge);
+  const mentions = Map.groupBy(reading.mentions, ({ node }) => node);
+  const links = Map.groupBy(reading.links, ({ edge }) => edge);
   return {
     ...reading,
     wanted,

@@ -5,7 +5,7 @@ import type { Guess } from "#src/analysis/assumptions/guess.ts";
 import { findSingleRate, rateGuesses, writeFractionOf } from "#src/analysis/assumptions/rate-guesses.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { guessedValues } from "#src/core/design/guesses.ts";
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatPercent as formatRoundedPercent } from "#src/core/util/format.ts";
 import { commentMark } from "../text-syntax/tokens.ts";
 import { formatPercent } from "../text-syntax/write-amounts.ts";
@@ -19,18 +19,18 @@ export function findHints(reading: Reading, design: Design): readonly TextHint[]
   const { text, mentions, links, problems } = reading;
   // The "uniform" rule applies only while the mix is a guess.
   const needsGuessedMix = [...design.edges.values()].some(({ guessed }) => guessed?.["condition"] === "uniform");
-  const mixes = groupBy(
+  const mixes = Map.groupBy(
     needsGuessedMix ? [] : rateGuesses(design),
     ({ record }) => design.journeys.get(record)?.source,
   );
-  const nodeHints = [...groupBy(mentions, ({ node }) => node)].flatMap(([id, own]) => {
+  const nodeHints = [...Map.groupBy(mentions, ({ node }) => node)].flatMap(([id, own]) => {
     const node = design.nodes.get(id);
     const guesses = mixes.get(id) ?? (node ? componentGuesses(design, node) : []);
     return guesses.flatMap((guess) => nodeHint(guess, own, design));
   });
   // In "a, b -> c", options would apply to both connections.
-  const unshared = [...groupBy(links, ({ to }) => to).values()].filter(({ length }) => length === 1).flat();
-  const callHints = [...groupBy(unshared, ({ edge }) => edge).values()].flatMap((own) =>
+  const unshared = [...Map.groupBy(links, ({ to }) => to).values()].filter(({ length }) => length === 1).flat();
+  const callHints = [...Map.groupBy(unshared, ({ edge }) => edge).values()].flatMap((own) =>
     own.flatMap((link) => callHint(link, reading, design)).slice(0, 1),
   );
   const problemLines = new Set(problems.map(({ at }) => lineAt(text, at.from).from));

@@ -1,6 +1,6 @@
 import { diffArrays } from "diff";
 import type { Design } from "#src/core/design/document.ts";
-import { groupBy, keyBy, maxBy } from "#src/core/util/collections.ts";
+import { keyBy, maxBy } from "#src/core/util/collections.ts";
 import { findMentioned } from "../text-syntax/entities/plan-entities.ts";
 import { writeMention } from "../text-syntax/entities/write-entities.ts";
 import { nameKeyOf } from "../text-syntax/node-name-index.ts";
@@ -162,7 +162,7 @@ export function findHeldLines(before: Reading, after: Reading): ReadonlyMap<numb
           .some(({ written, path }) => written === undefined || path === "route"),
     );
   const linesOf = ({ text, problems }: Reading) => {
-    const byLine = groupBy(
+    const byLine = Map.groupBy(
       problems.filter(({ isNote }) => !isNote),
       ({ at }) => sliceOf(text, lineAt(text, at.from)),
     );

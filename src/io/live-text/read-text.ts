@@ -3,7 +3,7 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { diagramHeader } from "../formats/mermaid/detect.ts";
 import { findMentioned } from "../text-syntax/entities/plan-entities.ts";
 import { openText, routeEdit, withGuesses } from "../text-syntax/open-text.ts";
@@ -42,7 +42,7 @@ export function readAlone(text: string, owner?: Design, removed?: Design): Readi
 
 function readCached(text: string, viewStarts: readonly number[]): Reading {
   if (sumBy([...recentReadings.keys()], ({ length }) => length + 1000) > maxRecentLength) recentReadings.clear();
-  return getOrCreate(recentReadings, `${viewStarts.join()}:${text}`, () => readWithout(text, [], viewStarts));
+  return recentReadings.getOrInsertComputed(`${viewStarts.join()}:${text}`, () => readWithout(text, [], viewStarts));
 }
 
 export const readStoredText = (design: Design): Reading => readAlone(design.text?.lines?.join("\n") ?? "", design);

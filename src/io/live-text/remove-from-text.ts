@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { groupBy, lookUpAll } from "#src/core/util/collections.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import type { ParsedArrow, TextRange } from "../text-syntax/parsed-text.ts";
 import { beforeComment } from "../text-syntax/tokens.ts";
 import { endOfStatement } from "./add-to-text.ts";
@@ -58,7 +58,7 @@ export function cut(comparison: Comparison, edges: ReadonlySet<string>, removed 
   const { text, parsed, mentions, links, design, wanted } = comparison;
   const listOf = (ends: ParsedArrow["to"]) => (ends ?? []).flatMap(({ nodeIndex }) => mentions[nodeIndex] ?? []);
   const callers = new Set(parsed.arrows.flatMap(({ from }) => listOf(from)));
-  const linksByArrow = groupBy(links, ({ arrow }) => arrow);
+  const linksByArrow = Map.groupBy(links, ({ arrow }) => arrow);
   const deleted = lookUpAll(design.edges, [...edges]).filter(({ id }) => !wanted.edges.has(id));
   const patches = parsed.arrows.flatMap((arrow) => {
     const [from = [], to = []] = [arrow.from, arrow.to].map((ends) =>

@@ -1,5 +1,4 @@
 import { nodeName } from "#src/core/design/names.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import type { ParsedNote, ParsedView, TextRange } from "../text-syntax/parsed-text.ts";
 import { titleIn } from "../with-wording.ts";
 import type { Comparison } from "./compare-text.ts";
@@ -21,12 +20,12 @@ export function removeOrphanedComments(comparison: Comparison): readonly Patch[]
   const blocks = listBlocks(comparison);
   const deletedBlocks = [...blocks, ...listGroups(comparison)].filter(({ isDeleted }) => isDeleted);
   const components = mentions.map((mention) => ({ ...mention, isDeleted: !wanted.nodes.has(mention.node) }));
-  const componentsByLine = groupBy(components, lineStartOf);
+  const componentsByLine = Map.groupBy(components, lineStartOf);
   // Later entries win: a line is about its block, or else its connections, or else its components.
   const subjectsByLine = new Map<number, readonly Subject[]>([
     ...componentsByLine,
-    ...groupBy(listArrows(comparison), lineStartOf),
-    ...groupBy(blocks, lineStartOf),
+    ...Map.groupBy(listArrows(comparison), lineStartOf),
+    ...Map.groupBy(blocks, lineStartOf),
   ]);
   const deletedLines = new Set<number>();
   for (const [start, subjects] of subjectsByLine) {

@@ -1,4 +1,4 @@
-import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { findMentioned } from "../text-syntax/entities/plan-entities.ts";
 import { writeUses } from "../text-syntax/entities/write-entities.ts";
 import { isFreeName } from "../text-syntax/phrases/header-uses.ts";
@@ -59,7 +59,7 @@ export function restateEdges(comparison: Comparison): readonly Patch[] {
   const typedProblems = new Set(readStoredText(wanted).problems.map((problem) => problem.text));
   for (const { at } of comparison.problems.filter((problem) => !problem.isNote && !typedProblems.has(problem.text)))
     for (const { edge, arrow, to } of links)
-      if (to.labelAt && at.from === arrow.at.from && wanted.edges.has(edge)) getOrCreate(wrong, edge, () => []);
+      if (to.labelAt && at.from === arrow.at.from && wanted.edges.has(edge)) wrong.getOrInsertComputed(edge, () => []);
   const patches = [...wrong].flatMap(([id, mismatches]) =>
     linksOf(id)
       .slice(0, 1)

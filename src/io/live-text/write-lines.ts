@@ -6,7 +6,7 @@ import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import { groupEdgesBySource } from "#src/core/design/queries.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { ascending, getOrCreate, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { ascending, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { callFields } from "../text-syntax/declarations/exact-items.ts";
@@ -47,8 +47,8 @@ interface DesignIndex {
 const indexes = new WeakMap<Design, DesignIndex>();
 
 function indexOf(design: Design): DesignIndex {
-  return getOrCreate(indexes, design, () => ({
-    namesakes: groupBy(design.nodes.values(), nameKeyOf),
+  return indexes.getOrInsertComputed(design, () => ({
+    namesakes: Map.groupBy(design.nodes.values(), nameKeyOf),
     baseNames: new Set([...design.nodes.values()].map(recordName).map(baseNameOf)),
     outgoing: groupEdgesBySource(design),
     writtenNames: new Map(),
@@ -73,7 +73,7 @@ function keepsName(mention: string, name: string): boolean {
 /** Returns the text that refers to a component. It has quotes and an ID only if it needs them. */
 export function writeName(design: Design, id: string): string {
   const { namesakes, baseNames, writtenNames } = indexOf(design);
-  return getOrCreate(writtenNames, id, () => {
+  return writtenNames.getOrInsertComputed(id, () => {
     const name = nodeName(design, id);
     const key = normalizeForSearch(name);
     if (key === "" || namesakes.get(key)?.length !== 1) return `${quoteText(name)}@${id}`;

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { asRecord, asString } from "../import/json-source.ts";
 import { createCaveat } from "./caveats.ts";
@@ -150,7 +149,7 @@ function summarizeAttacks(results: Iterable<(field: string) => string | number>)
   const logs: SampleLog[] = [];
   const attacks = new Map<unknown, number>();
   for (const get of results) {
-    const run = getOrCreate(attacks, get("attack"), () => attacks.size);
+    const run = attacks.getOrInsertComputed(get("attack"), () => attacks.size);
     const hasFailed = isFailureStatus(toNumber(get("code"))) || get("error") !== "";
     const log = itemForRun(logs, run, () => new SampleLog({ isOpenLoop: true }));
     log.add(toNumber(get("timestamp")), toNumber(get("latency")) / 1e6, hasFailed, `${get("method")} ${get("url")}`);

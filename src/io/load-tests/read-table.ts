@@ -1,6 +1,6 @@
 import { normalizeNumberText } from "#src/core/util/amounts/normalize-number-text.ts";
 import { interpretNumber } from "#src/core/util/amounts/number-interpretations.ts";
-import { ascending, getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { ascending, maxBy } from "#src/core/util/collections.ts";
 import { ReadError } from "../import/read-error.ts";
 import { layoutOfHeader, maxLinesBeforeTable, toColumnKeys } from "./detect-load-test.ts";
 import { realignCells } from "./realign-cells.ts";
@@ -118,7 +118,7 @@ export function* readTable(
   let columns = nameColumns(example, headerless?.nameColumns(example) ?? []);
   const indexes = new Map<string, number>();
   const cellOf = (column: string): string => {
-    const index = getOrCreate(indexes, column, () =>
+    const index = indexes.getOrInsertComputed(column, () =>
       columns.indexOf(column.split("|").find((name) => columns.includes(name)) ?? "?"),
     );
     return cells[index]?.trim() ?? "";

@@ -11,7 +11,7 @@ import { isImageRef } from "#src/core/design/file/image-refs.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { isOutlinedShape, isShape } from "#src/core/design/style/shapes.ts";
-import { getOrCreate, lookUpAll } from "#src/core/util/collections.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { findIconId, findServiceId, iconSetOf } from "./find-icon-id.ts";
 import type { LogoArtwork } from "./logo-artwork.ts";
 import { iconTitles } from "./logo-index.ts";
@@ -76,8 +76,8 @@ export function iconIdOf(node: DesignNode, kind: ComponentKind, design?: Design)
   if (style !== undefined) return (style.isIconWeak ? findIconId(recordName(node)) : null) ?? style.icon ?? null;
   const provider = design && !isShape(node) ? providerOf(design, node) : undefined;
   const find = () => ({ id: provider === undefined ? namedIconOf(node, kind) : iconInProvider(node, kind, provider) });
-  const byProvider = getOrCreate(defaultIcons, node, () => new Map());
-  return getOrCreate(byProvider, provider, find).id;
+  const byProvider = defaultIcons.getOrInsertComputed(node, () => new Map());
+  return byProvider.getOrInsertComputed(provider, find).id;
 }
 
 const imageLogos = new WeakMap<DesignImage, Logo>();
@@ -93,6 +93,7 @@ function toImageLogo(image: DesignImage): Logo {
 /** The user's own image is part of the design, so it needs no `logos`. */
 export function findLogo(design: Design, logos: Logos | undefined, node: DesignNode, kind: ComponentKind): Logo | null {
   const image = design.images.get(node.image ?? "");
-  if (image !== undefined && !isImageRef(image.data)) return getOrCreate(imageLogos, image, () => toImageLogo(image));
+  if (image !== undefined && !isImageRef(image.data))
+    return imageLogos.getOrInsertComputed(image, () => toImageLogo(image));
   return logos?.get(iconIdOf(node, kind, design) ?? "") ?? null;
 }

@@ -2,7 +2,6 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { shapeNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { allAnnotations } from "#src/core/design/views/view.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { iconIdOf, type Logo, type Logos, toLogos } from "./find-logo.ts";
 import { iconTitles, shardSize } from "./logo-index.ts";
 import { shardLoaders } from "./logo-loaders.ts";
@@ -21,7 +20,7 @@ export const loadedLogos: Logos = loaded;
 export async function importIcon(id: string): Promise<void> {
   const shard = shardsById.get(id);
   if (shard === undefined) return;
-  await getOrCreate(downloads, shard, async () => {
+  await downloads.getOrInsertComputed(shard, async () => {
     const module = await shardLoaders[shard]?.().catch(() => undefined);
     if (module === undefined) downloads.delete(shard);
     for (const [key, logo] of toLogos(module?.default ?? [], shard * shardSize)) loaded.set(key, logo);

@@ -7,7 +7,7 @@ import { describeUtilization } from "#src/analysis/metrics/text/utilization-text
 import { joinClauses } from "#src/core/component-api/captions.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
-import { descending, groupBy, indexById, unique } from "#src/core/util/collections.ts";
+import { descending, indexById, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, caption, heading, list, strong } from "./document.ts";
 import type { ReportContext } from "./report-context.ts";
@@ -22,7 +22,7 @@ export function describeComponents({
   report,
 }: Pick<ReportContext, "design" | "catalog" | "report">): readonly string[] {
   const metrics = indexById(withReplicaLoads(report.nodes));
-  const outgoing = groupBy(design.edges.values(), ({ source }) => source);
+  const outgoing = Map.groupBy(design.edges.values(), ({ source }) => source);
   return [...design.nodes.values()].flatMap((node) => {
     const kind = catalog.get(node.kind);
     if (kind === undefined || kind.isContainer || node.shape) return [];
@@ -60,9 +60,9 @@ export function deploymentSection({ design, catalog, report }: ReportContext, ma
     return { name, size: joinClauses(isNamed ? "" : service, details), location, count };
   });
   const shown = all.toSorted(descending(({ count }) => count)).slice(0, maxCount);
-  const locations = [...groupBy(shown, ({ location }) => location)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const locations = [...Map.groupBy(shown, ({ location }) => location)].sort(([a], [b]) => (a < b ? -1 : 1));
   const items = locations.map(([location, rows]) =>
-    [...groupBy(rows, ({ size }) => size.replace(/(?<=\d|×) /g, "\u00a0"))].flatMap(([size, same], index) => [
+    [...Map.groupBy(rows, ({ size }) => size.replace(/(?<=\d|×) /g, "\u00a0"))].flatMap(([size, same], index) => [
       index === 0 ? `${location}: ` : " · ",
       strong(same.map(({ name }) => name).join(", ")),
       size === "" ? "" : ` (${same.length > 1 ? "each: " : ""}${size})`,

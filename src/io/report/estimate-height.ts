@@ -1,5 +1,5 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
-import { getOrCreate, maxOf, sum } from "#src/core/util/collections.ts";
+import { maxOf, sum } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, plainText, richCell, type TableBlock } from "./document.ts";
 import { fontSizes, lineHeight, maxImageHeight, textArea, warningWidth } from "./page-layout.ts";
 
@@ -11,7 +11,7 @@ const heights = new WeakMap<Block, number>();
  * out. The spacing follows `report-style.ts` and `typst-style.ts`.
  */
 export function estimateHeight(blocks: Blocks): number {
-  return sum(blocks.map((block) => getOrCreate(heights, block, () => heightOf(block))));
+  return sum(blocks.map((block) => heights.getOrInsertComputed(block, () => heightOf(block))));
 }
 
 /** Estimates the height of the content that must follow a heading on its page: the first row, item, or image. */

@@ -5,7 +5,7 @@ import { type Box, overlaps, type Size } from "#src/core/design/geometry/box.ts"
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { plainText } from "#src/core/design/text/markdown.ts";
-import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import type { ViewAnchors } from "../svg/draw-links.ts";
 import { drawLegend } from "../svg/draw-title-and-legend.ts";
 import { type DiagramMetrics, type DrawnDiagram, drawDiagram, type RenderOptions } from "../svg/render-svg.ts";
@@ -67,7 +67,7 @@ export class DiagramPrinter {
     );
     this.draw = (wanted, hasCaptions) => {
       const zoom = Math.max(minZoom, wanted);
-      return getOrCreate(drawings, `${zoom} ${hasCaptions}`, () =>
+      return drawings.getOrInsertComputed(`${zoom} ${hasCaptions}`, () =>
         drawDiagram(scene.design, catalog, metrics, {
           ...style,
           zoom,

@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { designFileSchema } from "#src/core/design/design-schema.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { createUniqueNamer } from "../formats/export-outline.ts";
 import { keyDescriptions } from "./key-descriptions.ts";
 import { fieldToJsonSchema, type JsonSchema, strictObjectSchema, toJsonSchema } from "./to-json-schema.ts";
@@ -16,7 +15,7 @@ export function jsonSchema(): JsonSchema {
     const settings = form.map((field) => {
       // Drop the default value, which varies by component type, so that types can share one definition of a setting.
       const { default: _, ...shape } = fieldToJsonSchema(field);
-      const entry = getOrCreate(shared, JSON.stringify(shape), () => [uniqueName(field.name), shape] as const);
+      const entry = shared.getOrInsertComputed(JSON.stringify(shape), () => [uniqueName(field.name), shape] as const);
       return [field.name, { $ref: `#/$defs/${entry[0]}` }] as const;
     });
     return {

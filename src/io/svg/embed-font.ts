@@ -1,5 +1,5 @@
 import { toBase64 } from "#src/core/util/base64.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
 import { decodeEntities } from "../import/decode-entities.ts";
@@ -32,7 +32,7 @@ export function createFontEmbedder(): typeof embedFont {
         .filter((char) => char > "~")
         .sort()
         .join("");
-      return getOrCreate(faces, weight + others, () => loadFontFace(weight, ascii + others));
+      return faces.getOrInsertComputed(weight + others, () => loadFontFace(weight, ascii + others));
     });
 }
 

@@ -7,7 +7,7 @@ import { routableEdges } from "#src/analysis/paths/pass-through-path.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
+import { mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Hop } from "./connect-hops.ts";
@@ -41,7 +41,7 @@ export function addStep(steps: (Hop & { readonly isEnded?: boolean })[], hop: Ho
 
 /** Returns each component's visits. A new call to a component that has already made calls starts another visit. */
 export function listVisits(hops: readonly Hop[]): ReadonlyMap<string, readonly Visit[]> {
-  const byCaller = groupBy(hops, ({ source }) => source);
+  const byCaller = Map.groupBy(hops, ({ source }) => source);
   const reached = new Map(
     [...byCaller.keys()].map((id) => [
       id,
@@ -52,15 +52,15 @@ export function listVisits(hops: readonly Hop[]): ReadonlyMap<string, readonly V
   const current = new Map<string, Visit>();
   const start = (nodeId: string): Visit => {
     const visit = { nodeId, requests: [], steps: [] };
-    getOrCreate(visits, nodeId, () => []).push(visit);
+    visits.getOrInsertComputed(nodeId, () => []).push(visit);
     return visit;
   };
   for (const hop of hops) {
-    const from = getOrCreate(current, hop.source, () => start(hop.source));
+    const from = current.getOrInsertComputed(hop.source, () => start(hop.source));
     const index = addStep(from.steps, hop);
     // Every round of a loop makes the same calls.
     if (!byCaller.has(hop.target) || reached.get(hop.target)?.has(hop.source)) continue;
-    const last = getOrCreate(current, hop.target, () => start(hop.target));
+    const last = current.getOrInsertComputed(hop.target, () => start(hop.target));
     const repeated = visits
       .get(hop.target)
       ?.find(({ requests }) => requests.some((each) => each.from === from && each.index === index));
@@ -96,7 +96,7 @@ interface VisitTraffic {
 export function visitCounter(initial: Operation, fieldsOf: (hop: Hop) => CallFields): (visit: Visit) => VisitTraffic {
   const known = new Map<Visit, VisitTraffic>();
   const trafficOf = (visit: Visit): VisitTraffic =>
-    getOrCreate(known, visit, () => {
+    known.getOrInsertComputed(visit, () => {
       if (visit.requests.length === 0) return { count: 1, operations: [initial] };
       const requests = visit.requests.map(({ from, index }) => {
         const [step, { count, operations }] = [from.steps[index], trafficOf(from)];

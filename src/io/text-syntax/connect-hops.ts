@@ -9,7 +9,7 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { groupBy, indexById, keyBy } from "#src/core/util/collections.ts";
+import { indexById, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 import type { EdgePlanner, PlannedEdge } from "./edge-planner.ts";
@@ -179,7 +179,7 @@ function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
   const edges = new Map<string, DesignEdge>(draft.edges);
   for (const [id, { source, target }] of missing) edges.set(id, { id, source, target, guessed: {} });
   const inferred = inferTraffic({ ...draft.design, edges });
-  const outgoing = groupBy(edges.values(), ({ source }) => source);
+  const outgoing = Map.groupBy(edges.values(), ({ source }) => source);
   for (const [id, { source, target, isExact }] of missing) {
     const isOther = (edge: DesignEdge): boolean => edge.id !== id && (draft.edges.has(edge.id) || missing.has(edge.id));
     const reached = reachableFrom([source], (node) =>

@@ -1,7 +1,7 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignNode, Entity, Journey, Table } from "#src/core/design/document.ts";
 import { nodeNames, recordName } from "#src/core/design/names.ts";
-import { excluding, findById, groupBy, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { excluding, findById, idsOf, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { findMovedNodes } from "./move-into-groups.ts";
@@ -100,7 +100,7 @@ export function summarizePlan(
   const newEdges = newIn(design.edges, edges).length;
   const moved = findMovedNodes(nodes, design);
   const into = Array.from(
-    groupBy(moved, ({ parent = "" }) => parent),
+    Map.groupBy(moved, ({ parent = "" }) => parent),
     ([parentId, inside]) => {
       const name = findById(nodes, parentId)?.name || design.nodes.get(parentId)?.name || parentId;
       return `${formatNames(inside.map(recordName))} into ${name}`;

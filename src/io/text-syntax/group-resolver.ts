@@ -4,7 +4,7 @@ import { isConsumerKind, roleOf } from "#src/analysis/inference/sketch.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { getOrCreate, groupBy, idsOf, indexById } from "#src/core/util/collections.ts";
+import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
@@ -22,7 +22,7 @@ export class GroupResolver {
   constructor(nodes: Iterable<Member>, findLinks: () => Iterable<Link>) {
     this.#findLinks = findLinks;
     this.#nodes = indexById([...nodes]);
-    this.#children = groupBy(this.#nodes.values(), ({ parent }) => parent);
+    this.#children = Map.groupBy(this.#nodes.values(), ({ parent }) => parent);
   }
 
   /**
@@ -42,7 +42,7 @@ export class GroupResolver {
       end,
       this.#nodes.get(other)?.parent === undefined ? this.#nodes.get(other)?.kind : [other],
     ]);
-    const members = getOrCreate(this.#members, key, () => this.#choose(id, end, other));
+    const members = this.#members.getOrInsertComputed(key, () => this.#choose(id, end, other));
     if (members.length === 0) return { ids: [id], note: null };
     const names = formatNameList(members.map(recordName));
     const chosen = members.length === 1 ? names : `${formatQuantity(members.length, "member")}: ${names}`;

@@ -16,16 +16,7 @@ import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import {
-  appendTo,
-  ascending,
-  definedFields,
-  excluding,
-  getOrCreate,
-  groupBy,
-  mapValues,
-  sumBy,
-} from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields, excluding, mapValues, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -68,7 +59,7 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
     const calls = callsOfHop({ ...block, warn: () => {} }, hop);
     return { ...calls[0], calls: sumBy(calls, ({ calls = 1 }) => calls) };
   });
-  const byCaller = groupBy(direct, ({ source }) => source);
+  const byCaller = Map.groupBy(direct, ({ source }) => source);
   for (const caller of byCaller.keys()) lists.set(caller, []);
   // If a call ends at a router, the router's written calls are its path, which other calls must leave as it is.
   const entered = reachableFrom(
@@ -139,7 +130,7 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
       withSideCalls(design, journey.id, { caller, calls }).map((call) => ({ at, ...call })),
     );
   }
-  for (const caller of exactCallers) getOrCreate(lists, caller, () => []);
+  for (const caller of exactCallers) lists.getOrInsertComputed(caller, () => []);
   return lists;
 }
 
@@ -183,7 +174,7 @@ function skipRouters(design: Design, hops: readonly Hop[]): readonly Hop[] {
     );
   };
   const skipped = new Set(
-    [...groupBy(hops, ({ source }) => source)].flatMap(([id, own]) => {
+    [...Map.groupBy(hops, ({ source }) => source)].flatMap(([id, own]) => {
       const isPooler = design.nodes.get(id)?.kind === "connection-pooler";
       return isPooler || (own.length > 1 && own.every((hop) => chained.has(hop) && picksService(hop))) ? own : [];
     }),
@@ -299,7 +290,7 @@ function toCacheName(name: string): string {
 
 /** Divides a router's requests among its targets in proportion to the calls that are meant for each. */
 function shareAmong(passages: readonly Passage[]): readonly PlacedCall[] {
-  const destinations = groupBy(passages, ({ calls }) => calls.map(({ edge }) => edge).join(" "));
+  const destinations = Map.groupBy(passages, ({ calls }) => calls.map(({ edge }) => edge).join(" "));
   if (destinations.size === 1) return passages[0]?.calls ?? [];
   const total = sumBy(passages, ({ count }) => count);
   const byEdge = new Map<string, PlacedCall>();

@@ -8,7 +8,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/geometry/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
-import { appendTo, groupBy, idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { appendTo, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 
@@ -20,7 +20,7 @@ import type { Draft } from "./design-draft.ts";
 export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): ReadonlySet<string> {
   const { before, nodes } = draft;
   const unplaced = new Set(added);
-  const movedByParent = groupBy(findMovedNodes([...nodes.values()], before), ({ parent = "" }) => parent);
+  const movedByParent = Map.groupBy(findMovedNodes([...nodes.values()], before), ({ parent = "" }) => parent);
   if (movedByParent.size === 0) return added;
   const { nodeBoxes, containers, annotations } = sceneOf(before, kindDirectory.isContainer);
   const boxes = new Map<string, Box>([

@@ -2,7 +2,7 @@ import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { getOrCreate, idsOf, unique } from "#src/core/util/collections.ts";
+import { idsOf, unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 interface NodeQuery {
@@ -47,9 +47,9 @@ export class NodeNameIndex {
 
   /** Adds or updates a component. */
   add(node: DesignNode): void {
-    getOrCreate(this.#byName, nameKeyOf(node), () => new Map()).set(node.id, node);
+    this.#byName.getOrInsertComputed(nameKeyOf(node), () => new Map()).set(node.id, node);
     const baseName = baseNameOf(node.name ?? "");
-    if (baseName !== null) getOrCreate(this.#byBaseName, baseName, () => new Map()).set(node.id, node);
+    if (baseName !== null) this.#byBaseName.getOrInsertComputed(baseName, () => new Map()).set(node.id, node);
   }
 
   /**

@@ -12,7 +12,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyWithVerb, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { definedFields, getOrCreate, groupBy, indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { definedFields, indexById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { Hop } from "./connect-hops.ts";
 import { setFacts } from "./declarations/exact-items.ts";
 import type { Draft } from "./design-draft.ts";
@@ -156,8 +156,8 @@ export class JourneyPlanner {
       const journey = draft.journeys.get(id);
       if (!isExact || !journey) continue;
       draft.journeys.set(id, withSlos(journey, slos, at, warn));
-      const byCaller = groupBy(this.#hopsOf(block, hops), ({ source }) => source);
-      for (const index of exactCallers) getOrCreate(byCaller, this.#ids[index] ?? "", () => []);
+      const byCaller = Map.groupBy(this.#hopsOf(block, hops), ({ source }) => source);
+      for (const index of exactCallers) byCaller.getOrInsertComputed(this.#ids[index] ?? "", () => []);
       const route = [...byCaller].map(([caller, own]) => ({ caller, calls: listExactCalls(draft, own, warn) }));
       if (route.length > 0) setFacts(draft, { table: "journeys", id, at, facts: [["route", route]] }, warn);
     }

@@ -1,7 +1,7 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { definedFields, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, keyBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Draft } from "./design-draft.ts";
@@ -14,7 +14,7 @@ import { resolvePercentage } from "./plan-settings.ts";
  * @param ids the node ID of each parsed component
  */
 export function planSlos(components: readonly ParsedNode[], ids: readonly string[], draft: Draft, warn: Warn): void {
-  const incoming = groupBy(draft.calls, ({ target }) => target);
+  const incoming = Map.groupBy(draft.calls, ({ target }) => target);
   for (const [index, component] of components.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
     const slos = resolvePercentage(component, node?.kind ?? "");

@@ -7,7 +7,7 @@ import { limits, overLimit } from "#src/core/design/limits.ts";
 import { recordName } from "#src/core/design/names.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { inDesignStyle } from "#src/core/design/style/card-style.ts";
-import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { reusesPath } from "./connect-hops.ts";
 import { planExactFacts } from "./declarations/exact-items.ts";
@@ -235,5 +235,8 @@ function createAsyncCheck(draft: Draft): (edge: DesignEdge) => boolean {
 const defaultModes = new WeakMap<DesignNode, string>();
 
 function defaultModeOf(node: DesignNode): string {
-  return getOrCreate(defaultModes, node, () => catalog.get(node.kind)?.edges(node.settings ?? {}).incomingMode ?? "");
+  return defaultModes.getOrInsertComputed(
+    node,
+    () => catalog.get(node.kind)?.edges(node.settings ?? {}).incomingMode ?? "",
+  );
 }

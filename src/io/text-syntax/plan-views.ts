@@ -2,7 +2,6 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withViewFields } from "#src/core/design/prune-views.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
@@ -18,7 +17,7 @@ export function planViews(
   warn: Warn,
 ): readonly View[] {
   // Views can share a name, so each is updated only once.
-  const unmatched = groupBy(draft.before.views.values(), nameKeyOf);
+  const unmatched = Map.groupBy(draft.before.views.values(), nameKeyOf);
   return views.map((block) => {
     const members = new Set<string>();
     let journey: string | undefined;

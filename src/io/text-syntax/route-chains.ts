@@ -4,7 +4,7 @@ import { createSketch, type SketchEdge, type SketchNode } from "#src/analysis/in
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { appendTo, getOrCreate, groupBy, keyBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, keyBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
@@ -30,10 +30,10 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
   const links = clients.size < 2 ? [] : linksOf(parsed, ids, clients);
   const paths = [...(links.length === 0 ? [] : storedLinks(draft.before, clients)), ...links];
   if (paths.every((link) => link.clients.length === 0)) return;
-  const pathsAt = groupBy(paths, ({ caller }) => caller);
+  const pathsAt = Map.groupBy(paths, ({ caller }) => caller);
   const inferred = inferTraffic(draft.design);
   const { nodes } = createSketch(inferred, [...inferred.journeys.values()], { keepsGuesses: true });
-  const mentions = groupBy(links, ({ caller, target }) => `${caller} ${target}`);
+  const mentions = Map.groupBy(links, ({ caller, target }) => `${caller} ${target}`);
   const mentionsOf = ({ record }: SketchEdge): readonly Link[] =>
     mentions.get(`${record.source} ${record.target}`) ?? [];
   const addedAt = (edge: SketchEdge): number =>
@@ -41,7 +41,8 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
   const earlierClients = new Set([...draft.before.journeys.values()].map(({ source }) => source));
   const visits = new Set<string>();
   const changes = new Map<SketchEdge, Set<string>>();
-  const skippersOf = (edge: SketchEdge): Set<string> => getOrCreate(changes, edge, () => new Set(edge.skippedBy));
+  const skippersOf = (edge: SketchEdge): Set<string> =>
+    changes.getOrInsertComputed(edge, () => new Set(edge.skippedBy));
   const steps = keyBy(links, (link) => `${link.caller} ${link.at}`);
   for (const { clients: own, caller: callerId, at } of steps.values()) {
     const caller = nodes.get(callerId);

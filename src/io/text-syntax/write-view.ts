@@ -4,7 +4,7 @@ import { nodeName, recordName } from "#src/core/design/names.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import type { StoredText } from "#src/core/design/text/stored-text.ts";
 import type { View } from "#src/core/design/views/view.ts";
-import { findById, groupBy } from "#src/core/util/collections.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { nameKeyOf } from "./node-name-index.ts";
 import { journeysNamed } from "./parse-journey-header.ts";
@@ -23,7 +23,7 @@ export const quoteMember = (name: string): string => (plainName.test(name) ? nam
  * @param ids the components that have another ID in that text
  */
 export function writeView(design: Design, view: View, written = design, ids: StoredText["ids"] = []): string {
-  const namesakes = groupBy(design.nodes.values(), nameKeyOf);
+  const namesakes = Map.groupBy(design.nodes.values(), nameKeyOf);
   const mention = (id: string): string => {
     const name = nodeName(design, id);
     const isUnique = namesakes.get(normalizeForSearch(name))?.length === 1 && !/[\r⏎]/.test(name);

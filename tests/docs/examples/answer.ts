@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { structuralRules } from "#src/analysis/risks/rules/structural-rules.ts";
 import { plan, readDesign, whatIf } from "#src/api/api.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatMultiple, formatRate } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import {
@@ -67,7 +67,7 @@ function formatPreview(text: string, requestsPerSecond: number): string {
 
 /** These rules have no titles, so the list groups their IDs by category. */
 function formatStructuralRules(): string {
-  const rows = [...groupBy(structuralRules, ({ category }) => category)].map(([category, rules]) => [
+  const rows = [...Map.groupBy(structuralRules, ({ category }) => category)].map(([category, rules]) => [
     capitalize(category.replaceAll("-", " ")),
     unique(rules.map(({ id }) => inlineCode(id)))
       .sort()

@@ -7,7 +7,7 @@ import type { Product } from "#src/core/component-api/deployment/product.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { ManagedService } from "#src/core/component-api/managed-service.ts";
 import { traitIds } from "#src/core/design/traits.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -81,7 +81,7 @@ function productRow(kind: ComponentKind, { id, title, source }: Product): readon
 export function formatProducts(): string {
   const rows = kindsWithProducts.map(kindOf).flatMap((kind) => {
     const products = kind.products.flatMap((product) => productRow(kind, product));
-    const alike = groupBy(products, ([, ...facts]) => facts.join());
+    const alike = Map.groupBy(products, ([, ...facts]) => facts.join());
     return [...alike.values()].map((same) => [same.map(([title]) => title).join("; "), ...(same[0]?.slice(1) ?? [])]);
   });
   return formatTable(["Product", "Requests/s per vCPU", "Source"], rows);

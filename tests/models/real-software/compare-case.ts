@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { readDesign, simulate } from "#src/api/api.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import measurements from "./measurements.json";
 
@@ -42,7 +41,7 @@ export async function compareCase(measuredCase: MeasuredCase): Promise<MetricCom
   const design = readDesign(readFileSync(new URL(`designs/${name}.plimsoll.json`, import.meta.url), "utf8"));
   const output =
     scenario === undefined
-      ? getOrCreate(reportsByDesign, name, () => shownReportOf(design))
+      ? reportsByDesign.getOrInsertComputed(name, () => shownReportOf(design))
       : await simulate(design, { scenario: scenario.id, seconds: scenario.seconds, replications: SCENARIO_RUNS });
   return compareMetrics(measuredCase, (path) => readMetric(output, path));
 }

@@ -24,7 +24,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import type { Risk } from "#src/core/results/risk.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { groupBy, runToEnd, unique } from "#src/core/util/collections.ts";
+import { runToEnd, unique } from "#src/core/util/collections.ts";
 import { formatCostDelta } from "#src/core/util/precision.ts";
 import { openEditableSession } from "../../support/editor/editable-session.ts";
 import { generatedDesigns, realisticDesigns, reviewedDesigns } from "../../support/realistic/realistic-designs.ts";
@@ -83,7 +83,7 @@ const tally = { repeated: 0 };
 
 function* disagreements(design: Design, load: number): Generator<string> {
   const state = solvedStateOf(design, { load });
-  for (const alike of groupBy(fixesInEveryView(state), ({ edit }) => keyOf(edit)).values()) {
+  for (const alike of Map.groupBy(fixesInEveryView(state), ({ edit }) => keyOf(edit)).values()) {
     const [first = expect.unreachable()] = alike;
     const isRecommended = alike.some(({ risk }) => risk === undefined);
     if (!isRecommended && bySize({ small: true, full: false })) continue;

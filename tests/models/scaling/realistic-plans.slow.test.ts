@@ -11,7 +11,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isOverloaded } from "#src/core/results/loads-report.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { unwrap } from "./forum.ts";
@@ -33,7 +32,7 @@ const rungTypes: readonly RemedyType[] = ["redundancy", "larger-machine", "read-
 /** A component takes each rung at most once, in order. */
 function expectLadder(steps: readonly ScalingStep[]): void {
   const moves = steps.flatMap(({ change }) => change.moves);
-  for (const [node, own] of groupBy(moves, (move) => move.node)) {
+  for (const [node, own] of Map.groupBy(moves, (move) => move.node)) {
     const rungs = own.map(({ type }) => type).filter((type) => rungTypes.includes(type));
     expect(rungs, node).toEqual(rungTypes.filter((type) => rungs.includes(type)));
     expect(rungs.includes("read-replicas") && rungs.includes("cache"), node).toBe(false);

@@ -4,7 +4,6 @@ import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { SolverReport } from "#src/core/results/solver-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { whiteboardDesign } from "../design/styled-designs.ts";
@@ -68,7 +67,7 @@ const openedTemplates = new Map<string, Promise<Design>>();
 
 /** Returns the same object to every test, so that they share its results. */
 export function templateDesign(id: string): Promise<Design> {
-  return getOrCreate(openedTemplates, id, () => openTemplate(id));
+  return openedTemplates.getOrInsertComputed(id, () => openTemplate(id));
 }
 
 async function openTemplate(id: string): Promise<Design> {

@@ -4,7 +4,6 @@ import { sizedFor } from "#src/analysis/compile/sizing-load.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { variantOrProblems } from "#src/analysis/what-if/variant.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { type Stepper, stepper } from "#src/core/util/stepper.ts";
 import { solveWithRisks } from "../what-if/solve-with-risks.ts";
@@ -25,7 +24,7 @@ const caches = new WeakMap<Catalog, GenerationalCache<SolvedOption>>();
 
 /** Returns the results that a design shows by itself, with the load slider at `load`. */
 export function* evaluateOption(design: Design, catalog: Catalog, load: number): Steps<SolvedOption> {
-  const cache = getOrCreate(caches, catalog, () => new GenerationalCache<SolvedOption>(maxCachedDesigns));
+  const cache = caches.getOrInsertComputed(catalog, () => new GenerationalCache<SolvedOption>(maxCachedDesigns));
   const key = cacheKey(design, load);
   const solved = cache.peek(key) ?? (yield* solveOption(sizedFor(design, load), catalog, load));
   cache.set(key, solved, 1);

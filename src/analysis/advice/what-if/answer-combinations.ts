@@ -23,7 +23,7 @@ import type {
   WhatIfAnswer,
   WhatIfQuestion,
 } from "#src/core/results/what-if-answer.ts";
-import { ascending, descending, groupBy, idsOf, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, descending, idsOf, joinNonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -119,7 +119,7 @@ function listItems(
 ): AnswerList["items"] {
   const keyOf = (failure: HarmfulFailure): string =>
     mergesEqualImpacts ? describeImpact(state, failure) : keyIgnoringZones(failure.effects);
-  return [...groupBy(failures, keyOf).values()].flatMap(([failure, ...alike]) => {
+  return [...Map.groupBy(failures, keyOf).values()].flatMap(([failure, ...alike]) => {
     if (failure === undefined) return [];
     const text = `Losing ${describeFailure(state, failure)} ${describeImpact(state, failure)}.`;
     const others = mergesEqualImpacts

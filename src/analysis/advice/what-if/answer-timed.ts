@@ -20,7 +20,7 @@ import { isDown, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import { designOutcome } from "#src/core/results/design-outcome.ts";
 import { countsQueries, overloadedIds } from "#src/core/results/loads-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { descending, excluding, groupBy, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
@@ -131,7 +131,7 @@ function listsOf(
   const notable = impact.backlogs.filter(
     ({ peak, broker, recoveryMs }) => peak >= 0.05 * impact.peakBacklog || (broker !== undefined && recoveryMs !== 0),
   );
-  const byHolder = groupBy(notable, ({ node, broker }) => broker ?? node);
+  const byHolder = Map.groupBy(notable, ({ node, broker }) => broker ?? node);
   const backlogs = [...byHolder.values()].flat();
   const groups = consumerGroupsOf(normal.compiled);
   // The peak backlog counts a topic's messages once, however many consumer groups lag.

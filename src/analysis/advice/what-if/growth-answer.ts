@@ -8,7 +8,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isOverloaded, isThrottled, type NodeLoad, overloadedNowIds } from "#src/core/results/loads-report.ts";
 import type { AnswerMark, AnswerRow, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
-import { groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -98,7 +98,7 @@ function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
 function rateMarksOf({ steps, metrics, load }: ScalingPlan): readonly AnswerMark[] {
   const design = steps.at(-1)?.design;
   if (design === undefined || metrics === undefined) return [];
-  const journeysByClient = groupBy([...design.journeys.values()], ({ source }) => source);
+  const journeysByClient = Map.groupBy([...design.journeys.values()], ({ source }) => source);
   return metrics.unchanged.nodes.flatMap(({ id: node, capacityPerSecond, demandPerSecond }) => {
     const journeys = journeysByClient.get(node) ?? [];
     const hasRates = journeys.every(({ ratePerSecond }) => ratePerSecond !== undefined);

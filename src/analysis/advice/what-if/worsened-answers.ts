@@ -5,7 +5,7 @@ import { reportedQuestions, savedQuestionTitle, withWarmUp } from "#src/analysis
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -68,7 +68,9 @@ const knownValues = new WeakMap<Design, Map<string, readonly number[]>>();
 export function rememberAnswer(state: Base, stored: readonly ScenarioEffect[], result: TimedResult): void {
   if (state.whatIfEffects.length > 0) return;
   const values = measures.map(({ read }) => read(result));
-  getOrCreate(knownValues, state.design, () => new Map()).set(JSON.stringify([state.report.load, stored]), values);
+  knownValues
+    .getOrInsertComputed(state.design, () => new Map())
+    .set(JSON.stringify([state.report.load, stored]), values);
 }
 
 /** Returns a sentence for each saved spike or failure whose answer is worse in the changed design. */
@@ -77,7 +79,7 @@ export function* describeWorsenedAnswers(state: Base, changed: Design, verb = "W
   const { load } = state.report;
   function* valuesOf(variant: Design, stored: readonly ScenarioEffect[]): Steps<readonly number[]> {
     const [base, key] = [{ design: variant, catalog }, JSON.stringify([load, stored])];
-    const known = getOrCreate(knownValues, variant, () => new Map());
+    const known = knownValues.getOrInsertComputed(variant, () => new Map());
     if (!known.has(key)) {
       const effects = stored.map((effect) => withWarmUp(() => evaluateVariant(base, {}, load)?.report(), effect));
       const result = yield* timedImpact(base, effects, load);

@@ -10,7 +10,7 @@ import { placementBetween, withPlacements } from "#src/core/design/placements.ts
 import { layoutOf, withViewFields } from "#src/core/design/prune-views.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { edgeLayoutKeys, nodeLayoutKeys, type View, visibleSubset } from "#src/core/design/views/view.ts";
-import { excluding, getOrCreate, idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { excluding, idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withLayout } from "../with-layout.ts";
 import { shownNodeIds } from "./view-members.ts";
@@ -23,18 +23,16 @@ const diagrams = new WeakMap<Design, WeakMap<View, Design>>();
  */
 export function diagramOf(main: Design, view: View | undefined, target?: Size): Design {
   if (view === undefined) return main;
-  return getOrCreate(
-    getOrCreate(diagrams, main, () => new WeakMap()),
-    view,
-    () => {
+  return diagrams
+    .getOrInsertComputed(main, () => new WeakMap())
+    .getOrInsertComputed(view, () => {
       const hidden = new Set(excluding([...main.nodes.keys()], [...shownNodeIds(main, view)]));
       return arrange(
         { ...main, views: put(main.views, view), shown: { view, main, hidden } },
         layoutOf(main, view),
         target,
       );
-    },
-  );
+    });
 }
 
 /** Gives a model the geometry and annotations of `stored`, and positions the nodes that are new or have changed groups. */

@@ -8,7 +8,7 @@ import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { passesAsRead } from "#src/core/results/verdict-report.ts";
-import { descending, getOrCreate, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { descending, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { trialBudget } from "../try-guesses.ts";
 import { callCandidates } from "./call-candidates.ts";
@@ -77,7 +77,7 @@ export function estimateQuestions(
 ): readonly Candidate[] {
   const solved = new Map<string, Candidate | null>();
   const solve: Check<Candidate> = (candidate, estimator) =>
-    getOrCreate(solved, candidate.id, () => solveCandidate(state, estimator, syntax, candidate));
+    solved.getOrInsertComputed(candidate.id, () => solveCandidate(state, estimator, syntax, candidate));
   const estimate: Check<Candidate> = (candidate, estimator) =>
     clearlyMatters(state, estimator, candidate) ? candidate : solve(candidate, estimator);
   const estimated = selectCandidates(state, inputs, estimate, options);

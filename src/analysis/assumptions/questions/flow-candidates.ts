@@ -8,7 +8,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { descending, excluding, groupBy, idsOf, sum, sumBy } from "#src/core/util/collections.ts";
+import { descending, excluding, idsOf, sum, sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -19,7 +19,7 @@ import type { Candidate, Option } from "./question.ts";
 export function flowCandidates({ design, report }: SolvedState): readonly Candidate[] {
   const { senders, uncalled, edges } = guessedFlowOf(design, report);
   const byCaller = (mark: DesignEdge["unconfirmed"]) => [
-    ...groupBy(
+    ...Map.groupBy(
       edges.filter(({ unconfirmed }) => unconfirmed === mark),
       ({ source }) => source,
     ),
@@ -27,7 +27,7 @@ export function flowCandidates({ design, report }: SolvedState): readonly Candid
   return [
     ...(senders.length > 0 ? [senderCandidate(design, idsOf(senders))] : []),
     ...byCaller("entry").map(([client, own]) => entryCandidate(design, client, own)),
-    ...[...groupBy(uncalled, ({ kind }) => tierOfKind(kind))].flatMap(([tier, nodes]) =>
+    ...[...Map.groupBy(uncalled, ({ kind }) => tierOfKind(kind))].flatMap(([tier, nodes]) =>
       callerCandidate(design, tier, idsOf(nodes)),
     ),
     ...byCaller("call").map(([caller, own]) => connectionCandidate(design, caller, own)),

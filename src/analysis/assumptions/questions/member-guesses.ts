@@ -3,7 +3,6 @@ import { equalMembers } from "#src/analysis/sets/equal-members.ts";
 import { nameMembers } from "#src/analysis/sets/name-members.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { componentGuesses } from "../component-guesses.ts";
 import { type Guess, guessId } from "../guess.ts";
@@ -13,7 +12,7 @@ import type { SharedGuess } from "../try-guesses.ts";
 export function mergeMemberGuesses(design: Design, guesses: readonly Guess[]): readonly SharedGuess[] {
   const keyOf = ({ type, record, values }: Guess): string =>
     JSON.stringify([type, equalMembers(design, catalog, record)[0], values]);
-  return [...groupBy(guesses, keyOf).values()].map((group): SharedGuess => {
+  return [...Map.groupBy(guesses, keyOf).values()].map((group): SharedGuess => {
     const first = required(group[0], "guess");
     const node = design.nodes.get(first.record);
     if (group.length === 1 || node === undefined) return first;

@@ -4,7 +4,7 @@ import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { accessesOf } from "#src/core/results/entity-accesses.ts";
 import type { EntityAccess, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
-import { descending, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatBytes, formatDays, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Guarantee } from "./product-facts.ts";
@@ -54,7 +54,7 @@ export function storeNeeds(design: Design, report: Pick<AnalysisReport, "data">,
 
 /** Any product can key an entity by its busiest field. The other fields need an index. */
 function queryNeeds(design: Design, { name, reading }: HeldEntity): readonly StoreNeed[] {
-  const byField = [...groupBy(reading, ({ by }) => by)].sort(descending(([, reads]) => rateOf(reads)));
+  const byField = [...Map.groupBy(reading, ({ by }) => by)].sort(descending(([, reads]) => rateOf(reads)));
   return byField.map(([field, reads], index) => {
     const journeys = unique(reads.map(({ journey }) => journey));
     const subject = capitalize(listJourneysWithVerb(design, journeys, "looks up", "look up"));

@@ -10,7 +10,7 @@ import type {
   HolderReport,
   StoreFreshness,
 } from "#src/core/results/entity-report.ts";
-import { findById, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, sumBy, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
@@ -97,7 +97,7 @@ function growthOf({ stores, limits }: GrowthReport, entity: Entity, node: string
   };
 }
 
-const workByNode = memoize((compiled: CompiledDesign) => groupBy(workOfVisits(compiled), ({ node }) => node));
+const workByNode = memoize((compiled: CompiledDesign) => Map.groupBy(workOfVisits(compiled), ({ node }) => node));
 
 function accessesAt(compiled: CompiledDesign, demand: Demand, entity: Entity, node: ResolvedNode): EntityAccess[] {
   const { resolved, model } = compiled;

@@ -1,7 +1,7 @@
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { callsOf, childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { required } from "#src/core/util/required.ts";
@@ -49,7 +49,7 @@ export const journeyVisits = memoize((compiled: CompiledDesign): readonly (reado
 /** Groups all journeys' calls by the node that they reach. */
 export const visitsByNode = memoize(
   (compiled: CompiledDesign): ReadonlyMap<ResolvedNode | null, readonly Visit[]> =>
-    groupBy(journeyVisits(compiled).flat(), ({ node }) => node),
+    Map.groupBy(journeyVisits(compiled).flat(), ({ node }) => node),
 );
 
 function traceJourney(compiled: CompiledDesign, journey: number, entry: number): readonly Visit[] {

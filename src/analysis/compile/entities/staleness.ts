@@ -1,7 +1,7 @@
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { quorumsOverlap } from "#src/core/engine/replication/quorum-overlap.ts";
 import type { Staleness, StalenessDelay } from "#src/core/results/entity-report.ts";
-import { getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { internalNetworkMs } from "../resolve/zone-placement.ts";
@@ -40,8 +40,8 @@ const knownStaleness = memoize((_: DelayContext) => new Map<Entity | null, Map<R
 
 /** Returns how far a node can be behind an entity's last confirmed write, or behind any write if `entity` is null. */
 export function stalenessAt(context: DelayContext, entity: Entity | null, node: ResolvedNode): Staleness {
-  const known = getOrCreate(knownStaleness(context), entity, () => new Map<ResolvedNode, Staleness>());
-  return getOrCreate(known, node, () => {
+  const known = knownStaleness(context).getOrInsertComputed(entity, () => new Map<ResolvedNode, Staleness>());
+  return known.getOrInsertComputed(node, () => {
     // This value ends a cycle of caches that fill each other.
     known.set(node, notChecked);
     const paths = writePathsOf(context.compiled, entity);

@@ -1,6 +1,6 @@
 import type { Entity } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
-import { appendTo, getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
@@ -38,13 +38,13 @@ const usesByEntity = memoize(({ resolved }: CompiledDesign) => {
       operation: operationOfUse(journey, use),
     })),
   );
-  return groupBy(uses, ({ entity }) => entity);
+  return Map.groupBy(uses, ({ entity }) => entity);
 });
 
 const cachedPaths = memoize((_: CompiledDesign) => new Map<Entity | null, WritePaths>());
 
 export function writePathsOf(compiled: CompiledDesign, entity: Entity | null): WritePaths {
-  return getOrCreate(cachedPaths(compiled), entity, () => traceWrites(compiled, entity));
+  return cachedPaths(compiled).getOrInsertComputed(entity, () => traceWrites(compiled, entity));
 }
 
 function traceWrites(compiled: CompiledDesign, entity: Entity | null): WritePaths {
@@ -53,7 +53,7 @@ function traceWrites(compiled: CompiledDesign, entity: Entity | null): WritePath
   const isWriter = new Set(writers);
   const writesAt = memoize((node: ResolvedNode): readonly Visit[] => {
     const writes = visitsByNode(compiled).get(node) ?? [];
-    const byJourney = groupBy(
+    const byJourney = Map.groupBy(
       writes.filter(({ isWrite, journey }) => isWrite && isWriter.has(journey)),
       ({ journey }) => journey,
     );

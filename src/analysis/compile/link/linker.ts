@@ -7,7 +7,6 @@ import type {
   Station,
 } from "#src/core/engine/model/analysis-model.ts";
 import { laneOf } from "#src/core/engine/model/priority-lanes.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { CompiledDesign, Solver } from "../compiled-design.ts";
 import { closedPopulationOf } from "../journey-rates.ts";
 import { journeyPeakRate, shortBurstsOf } from "../peak-rates.ts";
@@ -150,7 +149,7 @@ export function linkDesign(
     const { journey, operation } = request;
     const cacheOutcome = node.kind.role === "cache" && operation === "read" ? outcome : null;
     const key = `${node.index}|${journey}|${cacheOutcome ?? operation}${requestVariantKey(request)}`;
-    return getOrCreate(routineIndex, key, () => {
+    return routineIndex.getOrInsertComputed(key, () => {
       const index = routines.length;
       // Fill in the handler's steps later. Recursion could overflow the stack on a long call chain, and a call loop
       // refers back to its own handler.
@@ -188,7 +187,7 @@ export function linkDesign(
   /** Returns the request handler for a call that a network partition drops. It never responds and adds no load. */
   function unreachable(node: ResolvedNode, { journey, operation }: VisitRequest): number {
     const key = `${node.index}|${journey}|unreachable ${operation}`;
-    return getOrCreate(routineIndex, key, () => {
+    return routineIndex.getOrInsertComputed(key, () => {
       unreachableRoutines.add(routines.length);
       return (
         routines.push({ node: node.index, edge: null, journey, operation, outcome: null, program: noResponse }) - 1
@@ -357,7 +356,7 @@ export function linkDesign(
    * to any node.
    */
   function edgeRoutine(key: string, edge: ResolvedEdge, request: VisitRequest, write: () => Program): number {
-    return getOrCreate(routineIndex, key, () => {
+    return routineIndex.getOrInsertComputed(key, () => {
       const program = write();
       return routines.push({ node: edge.source.index, edge: edge.index, ...request, outcome: null, program }) - 1;
     });
@@ -369,7 +368,7 @@ export function linkDesign(
 
   function callTo(edge: ResolvedEdge, routine: number, networkMs = edge.networkMs): number {
     const key = `${edge.index}|${routine}|${edge.callIndex ?? ""}${JSON.stringify(edge.lookups) ?? ""}`;
-    return getOrCreate(callIndex, key, () => {
+    return callIndex.getOrInsertComputed(key, () => {
       const index = callSites.length;
       const delivery = deliveryPolicyOf(resolved, edge, state);
       callSites.push({

@@ -6,7 +6,7 @@ import { serviceTimeMs, withCpuQuota } from "#src/core/component-api/serving-set
 import { maxCallBytes } from "#src/core/design/call-bytes.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
-import { getOrCreate, maxOf } from "#src/core/util/collections.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { clamp, ratioOrZero } from "#src/core/util/numbers.ts";
 import type { CompiledDesign, MachineLimits, Solver } from "../compiled-design.ts";
 import { unqueuedTraffic } from "../read-rates.ts";
@@ -84,7 +84,15 @@ function measureUsage(
 ): (node: number) => Usage {
   const usages = new Map<number, Usage>();
   const of = (node: number): Usage =>
-    getOrCreate(usages, node, () => ({ busyMs: 0, reads: 0, writes: 0, records: 0, received: 0, sent: 0, written: 0 }));
+    usages.getOrInsertComputed(node, () => ({
+      busyMs: 0,
+      reads: 0,
+      writes: 0,
+      records: 0,
+      received: 0,
+      sent: 0,
+      written: 0,
+    }));
   const nonBlocking = new Set<number>();
   for (const [step, rate] of traffic.arrivalsByStep) {
     if (step.op !== "work") continue;

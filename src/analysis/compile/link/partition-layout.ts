@@ -1,6 +1,6 @@
 import { instancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
-import { getOrCreate, sum } from "#src/core/util/collections.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { entitiesAt } from "../resolve/holder-nodes.ts";
 import {
   fanOutOf,
@@ -84,7 +84,7 @@ export class PartitionLayout {
   private primaryShardFractions(replicaSet: ResolvedNode): readonly number[] | undefined {
     const state = this.states.get(primaryOf(this.resolved, replicaSet).index);
     if (state === undefined) return undefined;
-    return getOrCreate(this.shardFractionsCache, state.node, () => shardFractionsOf(state));
+    return this.shardFractionsCache.getOrInsertComputed(state.node, () => shardFractionsOf(state));
   }
 
   /** Returns the number of partitions that one request queries. */

@@ -1,4 +1,4 @@
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { callerWaits } from "./caller-waits.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
@@ -45,7 +45,7 @@ export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly 
   const sorted = [...edges].sort(ascending(orderOf));
   for (const edge of sorted) {
     if (edge.condition === "fallback") continue;
-    getOrCreate(byOrder, orderOf(edge), () => ({ edges: [], fallbacks: [] })).edges.push(edge);
+    byOrder.getOrInsertComputed(orderOf(edge), () => ({ edges: [], fallbacks: [] })).edges.push(edge);
   }
   const groups = [...byOrder];
   for (const edge of sorted) {

@@ -1,6 +1,6 @@
 import { isStoreRole } from "#src/core/component-api/visit-context.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
-import { appendTo, groupBy, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, hasKeys, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { applicableEdges, meanCalls } from "./call-plan.ts";
 import { isPicked, splitsRequests } from "./call-scales.ts";
@@ -76,7 +76,7 @@ export class HolderPaths {
     const total = Math.min(1, sumBy(choices, countOf));
     // Choices that serve different uses aren't alternatives, so each set of them gets every request.
     const keyOf = (call: ResolvedEdge) => `${call.operation} ${usesOf(leading.includes(call) ? call : first)}`;
-    const scaled = [...groupBy(kept, keyOf).values()].flatMap((alike) =>
+    const scaled = [...Map.groupBy(kept, keyOf).values()].flatMap((alike) =>
       alike.map((call) => [call, countOf(call) * Math.max(1, total / sumBy(alike, countOf))] as const),
     );
     return new Map([...counts, ...scaled]);

@@ -2,7 +2,7 @@ import { findSets } from "#src/analysis/sets/find-sets.ts";
 import type { NodeSet } from "#src/analysis/sets/node-set.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { groupBy, keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { ScenarioState } from "../scenario.ts";
 import { zoneAndRegion } from "./network-distance.ts";
 import type { Catalog, ResolvedNode } from "./resolved-design.ts";
@@ -34,7 +34,7 @@ export function withInstancePools(
 /** A pool is a region's active copies, if they have fixed counts, one zone, the same callers, and no set shares. */
 function poolsOf(design: Design, set: NodeSet, members: readonly ResolvedNode[]): readonly (readonly ResolvedNode[])[] {
   const active = members.filter(({ node }) => !set.standbys.includes(node.id));
-  const edgesByTarget = groupBy(design.edges.values(), ({ target }) => target);
+  const edgesByTarget = Map.groupBy(design.edges.values(), ({ target }) => target);
   const edgesTo = ({ node }: ResolvedNode): readonly DesignEdge[] => edgesByTarget.get(node.id) ?? [];
   const canJoin = (member: ResolvedNode): boolean =>
     member.kind.tags.includes("stateless") &&
@@ -44,7 +44,7 @@ function poolsOf(design: Design, set: NodeSet, members: readonly ResolvedNode[])
     const callers = edgesTo(member).map(({ source }) => source);
     return JSON.stringify([zoneAndRegion(design, member.node).zone, callers.sort()]);
   };
-  const regions = groupBy(active, ({ node }) => zoneAndRegion(design, node).region);
+  const regions = Map.groupBy(active, ({ node }) => zoneAndRegion(design, node).region);
   return [...regions.values()].filter(
     (copies) => copies.length > 1 && copies.every(canJoin) && new Set(copies.map(keyOf)).size === 1,
   );

@@ -4,7 +4,6 @@ import type { Entity } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { journeyIdOf } from "#src/core/design/ids.ts";
 import { isClientTraffic } from "#src/core/design/names.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { type DesignGraph, entitiesAt, type Holders, holderNodes } from "./holder-nodes.ts";
 import type { Operation } from "./read-write-operations.ts";
@@ -56,7 +55,7 @@ export class JourneyData {
 
   /** Returns null if a call to the node can reach anything but stores and caches. */
   behind(target: ResolvedNode): DataTarget | null {
-    return getOrCreate(this.#targets, target, () => {
+    return this.#targets.getOrInsertComputed(target, () => {
       const reached = reachableFrom([target], (node) => (forwards(node) ? this.#syncTargets(node) : []));
       const nodes = [...reached].filter(({ kind }) => kind.role !== "router");
       if (nodes.length === 0 || !nodes.every(({ kind }) => isStoreRole(kind.role) || kind.role === "cache"))

@@ -1,5 +1,5 @@
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
-import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** Tracks a request inside a call loop (such as A → B → A), so that the loop can end. */
@@ -89,7 +89,7 @@ export class Loops {
 
   /** Returns the replication edges that carry a write from `origin` to every peer, as a breadth-first spanning tree. */
   private treeFrom(origin: number): ReadonlySet<number> {
-    return getOrCreate(this.treeByOrigin, origin, () => {
+    return this.treeByOrigin.getOrInsertComputed(origin, () => {
       const tree = new Set<number>();
       const reached = new Set([origin]);
       for (const node of reached) {

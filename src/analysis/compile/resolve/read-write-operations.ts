@@ -1,7 +1,7 @@
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { groupBy, mapValues } from "#src/core/util/collections.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
@@ -56,7 +56,7 @@ const mixedJourneys = memoize((design: Design): ReadonlyMap<string, JourneyOpera
 });
 
 function traceAllJourneys({ edges, journeys }: Design): ReadonlyMap<string, JourneyOperations> {
-  const outgoing = groupBy(edges.values(), (edge) => edge.source);
+  const outgoing = Map.groupBy(edges.values(), (edge) => edge.source);
   return mapValues(journeys, (journey) => traceJourney(journey, outgoing));
 }
 

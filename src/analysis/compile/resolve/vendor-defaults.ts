@@ -5,7 +5,7 @@ import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import { withExpectedFailures } from "#src/core/component-api/sla.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { factRule, userSettings } from "#src/core/design/guesses.ts";
-import { filterKeys, getOrCreate } from "#src/core/util/collections.ts";
+import { filterKeys } from "#src/core/util/collections.ts";
 
 const expectedKinds = new WeakMap<ComponentKind, ComponentKind>();
 
@@ -16,7 +16,7 @@ const expectedKinds = new WeakMap<ComponentKind, ComponentKind>();
 export function withExpectedReliability(node: DesignNode, kind: ComponentKind): ComponentKind {
   if (kind.reliability(node.settings).sla === undefined) return kind;
   if (kind.role === "external" || hasSetAvailability(node, kind)) return kind;
-  return getOrCreate(expectedKinds, kind, () => ({
+  return expectedKinds.getOrInsertComputed(kind, () => ({
     ...kind,
     reliability: (raw: unknown) => withExpectedFailures(kind.reliability(raw)),
   }));

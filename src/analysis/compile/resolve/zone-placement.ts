@@ -4,7 +4,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { autoSizeRule } from "#src/core/design/guesses.ts";
 import { zoneId } from "#src/core/design/ids.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { filterKeys, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { filterKeys, sumBy } from "#src/core/util/collections.ts";
 import { inferNetworkMs, zoneAndRegion } from "./network-distance.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode, ZonePlacement } from "./resolved-design.ts";
 
@@ -84,7 +84,7 @@ export function placeInZones(
     const count = zoneCountOf(design, node.node, node.settings["zones"] ?? primary?.settings["zones"]);
     if (count === null || !runsInZones(node)) return;
     const { region } = zoneAndRegion(design, node.node);
-    const all = getOrCreate(idsByRegion, `${count} ${region}`, () => zoneIdsOf(design, region, count));
+    const all = idsByRegion.getOrInsertComputed(`${count} ${region}`, () => zoneIdsOf(design, region, count));
     const up = all.filter((id) => downZones?.has(id) !== true);
     const zones = up.length > 0 ? up : all;
     const before = placementOf(predecessors.get(node) ?? primary);

@@ -9,7 +9,7 @@ import { approximation, exact } from "#src/core/engine/model/accuracy.ts";
 import type { Demand } from "#src/core/engine/model/demand.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
-import { groupBy, maxOf } from "#src/core/util/collections.ts";
+import { maxOf } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { finiteOrNull, ratioOrZero, roundToDigits } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -104,7 +104,7 @@ function ratesAt(
 }
 
 /** Groups edges by the ID of the cache that their condition refers to. */
-const edgesByCache = memoize((resolved: ResolvedDesign) => groupBy(resolved.edges, ({ of }) => of));
+const edgesByCache = memoize((resolved: ResolvedDesign) => Map.groupBy(resolved.edges, ({ of }) => of));
 
 /**
  * Returns the milliseconds in one time unit of the cache model, which depends on the read rate. Uses the rate that the

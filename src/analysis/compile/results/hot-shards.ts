@@ -1,6 +1,6 @@
 import { instancesOf } from "#src/analysis/compile/resolve/resolved-design.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { hasMultiplePartitions } from "../resolve/partitions.ts";
 
@@ -25,8 +25,8 @@ function amongDrawnShards(compiled: CompiledDesign, prepared: PreparedModel): re
   const toShards = compiled.resolved.edges.filter(
     ({ set, primary }) => set?.sort === "shards" && (primary.kind.role === "store" || primary.kind.role === "router"),
   );
-  return [...groupBy(toShards, ({ set }) => set).values()].flatMap((edges) => {
-    const rates = [...groupBy(edges, ({ primary }) => primary)].map(([primary, connections]) => ({
+  return [...Map.groupBy(toShards, ({ set }) => set).values()].flatMap((edges) => {
+    const rates = [...Map.groupBy(edges, ({ primary }) => primary)].map(([primary, connections]) => ({
       node: primary.index,
       // Divide by the instance count, because an edge to a node with several shards carries the traffic of all of them.
       rate:

@@ -1,6 +1,6 @@
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { ascending, getOrCreate, groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { ascending, indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
@@ -51,7 +51,7 @@ export class JourneyGroups {
     const groups = this.#groups.filter((group) => nodes.some((node) => this.#groupOfNode.get(node) === group));
     const unvisited = nodes.filter((node) => !this.#groupOfNode.has(node));
     const key = `${groups.map((group) => this.#groups.indexOf(group)).join(" ")}|${unvisited.join(" ")}`;
-    return getOrCreate(this.#designs, key, () => this.#cut(groups, nodes));
+    return this.#designs.getOrInsertComputed(key, () => this.#cut(groups, nodes));
   }
 
   /** Like `subdesignFor`, with only the journeys that visit the nodes. It ignores their effect on other journeys. */
@@ -113,7 +113,7 @@ function groupsOf(
       else leader[find(journey)] = find(first);
     }
   }
-  return [...groupBy(nodesOfJourney.keys(), find).values()].map((journeys) => ({
+  return [...Map.groupBy(nodesOfJourney.keys(), find).values()].map((journeys) => ({
     journeys,
     visited: new Set(journeys.flatMap((journey) => nodesOfJourney[journey] ?? [])),
   }));

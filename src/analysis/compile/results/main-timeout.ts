@@ -1,6 +1,6 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
-import { groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { required } from "#src/core/util/required.ts";
 import type { ResolvedDesign } from "../resolve/resolved-design.ts";
@@ -56,6 +56,6 @@ export function mainTimeout(
 /** Returns the IDs of a node and of all that wait for it. */
 function syncCallersOf({ edges }: ResolvedDesign, id: string): ReadonlySet<string> {
   const syncEdges = edges.filter(({ mode }) => mode === "synchronous");
-  const edgesTo = groupBy(syncEdges, ({ target }) => target.node.id);
+  const edgesTo = Map.groupBy(syncEdges, ({ target }) => target.node.id);
   return reachableFrom([id], (callee) => edgesTo.get(callee)?.map(({ source }) => source.node.id));
 }

@@ -8,7 +8,7 @@ import { rounding, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isOverloadedNow } from "#src/core/results/loads-report.ts";
 import type { Overload } from "#src/core/results/verdict-report.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 
@@ -107,7 +107,7 @@ type Loss = Readonly<{ observed: number; dependent: number }>;
 function lossTracer(model: AnalysisModel): (shortage: Shortage) => ReadonlyMap<number, Loss> {
   const { components, syncCallees } = buildRoutineGraph(model);
   const calleesFirst = components.flat().reverse();
-  const callsTo = groupBy(model.calls.entries(), ([, { routine }]) => routine);
+  const callsTo = Map.groupBy(model.calls.entries(), ([, { routine }]) => routine);
   const ideal = new ProgramFlow(idealOutcomes(model));
   return ({ observed, stopped, nodes, hasBacklog }) => {
     const losses = new Map<number, Loss>();

@@ -1,7 +1,7 @@
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { RequestWork } from "#src/core/results/resource-report.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { serviceDemandOf } from "../link/visit-request.ts";
@@ -13,7 +13,7 @@ export function requestWorkReporter(
   demand: Demand,
 ): (node: ResolvedNode, meanServiceMs: number) => RequestWork | undefined {
   const visitsByNode = once(() =>
-    groupBy(
+    Map.groupBy(
       model.routines.map((routine, index) => ({ routine, rate: demand.routines[index]?.visitsPerSecond ?? 0 })),
       ({ routine, rate }) => (routine.edge === null && rate > 0 ? routine.node : -1),
     ),

@@ -2,7 +2,7 @@ import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { CallOverhead, JourneyFlow } from "#src/core/engine/model/solution.ts";
 import { alternativesOf } from "#src/core/engine/solve/journeys/trace-journey.ts";
-import { addTo, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { addTo, sumBy } from "#src/core/util/collections.ts";
 
 /** A handler's call to a component's handler, through any pool, link, or choice of replica. Values are per run. */
 export interface Hop extends CallOverhead {
@@ -37,7 +37,7 @@ export function handlerHops(model: AnalysisModel, flow: JourneyFlow, handler: nu
   if (program !== undefined) count(program, 1);
   const hops: Hop[] = [];
   if (awaited.size + sent.size === 0) return hops;
-  const timesByCall = groupBy(flow.times?.ofHandler(handler).calls ?? [], ({ call }) => call);
+  const timesByCall = Map.groupBy(flow.times?.ofHandler(handler).calls ?? [], ({ call }) => call);
   for (const isSent of [false, true])
     for (const [call, trips] of isSent ? sent : awaited) {
       const times = isSent ? [] : (timesByCall.get(call) ?? []);

@@ -1,7 +1,6 @@
 import { isCacheCondition } from "#src/core/design/queries.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import type { SequenceCall } from "#src/core/results/journey-sequence.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { batchSize } from "../resolve/batches.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
@@ -58,15 +57,15 @@ export function planVisit(
   callers: readonly Routine[] = [],
 ): readonly PlannedCall[] {
   if (compiled.resolved.outgoing[requests.node]?.length === 0) return [];
-  const groups = getOrCreate(handlerGroups, compiled, () =>
-    groupBy(
+  const groups = handlerGroups.getOrInsertComputed(compiled, () =>
+    Map.groupBy(
       compiled.model.routines.filter(({ edge }) => edge === null),
       visitKey,
     ),
   );
-  const handlers = getOrCreate(groups, visitKey(requests), () => []);
+  const handlers = groups.getOrInsertComputed(visitKey(requests), () => []);
   if (callers.length > 0) return withSplits(planCalls(compiled, requests, [...handlers, ...callers]));
-  return getOrCreate(plans, handlers, () => withSplits(planCalls(compiled, requests, handlers)));
+  return plans.getOrInsertComputed(handlers, () => withSplits(planCalls(compiled, requests, handlers)));
 }
 
 /** Three shares of 33.3% still make a whole. */

@@ -1,5 +1,5 @@
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
-import { addTo, getOrCreate, mapValues, sum } from "#src/core/util/collections.ts";
+import { addTo, mapValues, sum } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
 /** Consumers that divide a broker's messages among them. Every group gets its own copy of a message. */
@@ -25,7 +25,7 @@ export function consumerGroupsOf({ model, resolved }: CompiledDesign): ReadonlyM
       forEachStep(split, (step) => {
         for (const { call } of callsOf(step)) edges.push(model.calls[call]?.edge ?? -1);
       });
-      for (const edge of edges) getOrCreate(firstAlternative, edge, () => Math.min(...edges));
+      for (const edge of edges) firstAlternative.getOrInsertComputed(edge, () => Math.min(...edges));
     });
   }
   const groups = new Map<string, ConsumerGroup>();
@@ -41,7 +41,7 @@ export function backlogByBroker(queues: readonly QueuedWork[]): ReadonlyMap<stri
   const lags = new Map<string, Map<number, number>>();
   for (const { count, group } of queues) {
     if (group === undefined) continue;
-    const byGroup = getOrCreate(lags, group.broker, () => new Map<number, number>());
+    const byGroup = lags.getOrInsertComputed(group.broker, () => new Map<number, number>());
     addTo(byGroup, group.id, count);
   }
   return mapValues(lags, (byGroup) => Math.max(...byGroup.values()));

@@ -1,5 +1,4 @@
 import type { Design } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { journeyIdAfter, rowToJourney } from "../rates/row-to-journey.ts";
 
 export interface EditedJourney {
@@ -11,8 +10,8 @@ const converted = new WeakMap<Design, Map<string, EditedJourney>>();
 
 /** Returns the design and journey that a route edit of a row works on. A journey comes back as it is. */
 export function asJourney(design: Design, id: string): EditedJourney {
-  const byRow = getOrCreate(converted, design, () => new Map<string, EditedJourney>());
-  return getOrCreate(byRow, id, () => {
+  const byRow = converted.getOrInsertComputed(design, () => new Map<string, EditedJourney>());
+  return byRow.getOrInsertComputed(id, () => {
     const changed = rowToJourney(design, { id });
     return changed.ok ? { design: changed.value, journeyId: journeyIdAfter(design, id) } : { design, journeyId: id };
   });

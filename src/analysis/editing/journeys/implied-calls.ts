@@ -12,7 +12,7 @@ import { kindOfNode } from "#src/core/design/queries.ts";
 import { isListedWithout, listedCalls, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
 import { otherMeasure } from "#src/core/util/amounts/other-measure.ts";
 import { decimal, findPercentage, toDecimal } from "#src/core/util/amounts/read-number.ts";
-import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -203,13 +203,13 @@ const reachedByJourney = new WeakMap<Design, Map<Journey, ReadonlySet<string>>>(
 
 /** Returns the components that a journey can reach. Guesses don't count, because a route can change them. */
 export function reachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
-  const known = getOrCreate(reachedByJourney, design, () => new Map<Journey, ReadonlySet<string>>());
-  return getOrCreate(known, journey, () => findReachedNodes(design, journey));
+  const known = reachedByJourney.getOrInsertComputed(design, () => new Map<Journey, ReadonlySet<string>>());
+  return known.getOrInsertComputed(journey, () => findReachedNodes(design, journey));
 }
 
 function findReachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
   const { edges } = design;
-  const outgoing = getOrCreate(outgoingEdges, edges, () => groupBy(edges.values(), ({ source }) => source));
+  const outgoing = outgoingEdges.getOrInsertComputed(edges, () => Map.groupBy(edges.values(), ({ source }) => source));
   return reachableFrom([journey.source], (caller) => {
     const listed = listedCalls(journey, caller);
     const isUsed = (edge: DesignEdge): boolean => {

@@ -8,7 +8,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { withRecord } from "#src/core/design/commands/edit-record.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { listedCalls, mapListedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
-import { getOrCreate, maxOf, unique } from "#src/core/util/collections.ts";
+import { maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -31,7 +31,7 @@ export function passageOf(
   for (const [callerId, calls] of passage)
     for (const { edge, target } of routableEdges(design, callerId))
       if (edge.target !== leg.toId && forwardsRequests(design, target) && calls.some((call) => call.edge === edge.id))
-        getOrCreate(passage, edge.target, () => callsFrom(edge.target));
+        passage.getOrInsertComputed(edge.target, () => callsFrom(edge.target));
   return new Map([...passage].slice(1).filter(([, calls]) => calls.length > 0));
 }
 
@@ -156,7 +156,8 @@ export function withoutUnusedPaths(design: Design, journeyId: string): Design {
   const arrivals = new Map<string, Set<number>>();
   for (const call of pathStartsOf(design, journeyId))
     for (const { edge } of hopsOf(design, journeyId, call))
-      if (!picksPaths(design, edge.target)) getOrCreate(arrivals, edge.target, () => new Set()).add(call.path ?? 1);
+      if (!picksPaths(design, edge.target))
+        arrivals.getOrInsertComputed(edge.target, () => new Set()).add(call.path ?? 1);
   const isSplit = [...arrivals].some(([id, paths]) => paths.size > 1 && hasPaths(callsOf(id)));
   return mapListedCalls(design, ({ caller, calls }, { id }) => {
     if (id !== journeyId || !hasPaths(calls)) return calls;

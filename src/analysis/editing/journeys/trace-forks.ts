@@ -11,7 +11,6 @@ import {
 import type { Design } from "#src/core/design/document.ts";
 import { ownField } from "#src/core/design/json-value.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 
 /** One step of a traced path. Routers and proxies can lie between the two components. */
 export interface TracedCall {
@@ -100,7 +99,7 @@ export function skipForks(design: Design, calls: Calls): Calls {
     calls.some(({ targetId }) => targetId === id) &&
     routableEdges(design, id).some(({ source }) => forwardsRequests(design, source));
   const skipped = new Set<string>();
-  for (const [id, own] of groupBy(calls, ({ callerId }) => callerId)) {
+  for (const [id, own] of Map.groupBy(calls, ({ callerId }) => callerId)) {
     if (!branchesAt(design, id, own)) continue;
     for (const callerId of callersUpFrom(calls, id)) {
       if (!isRouter(callerId)) break;

@@ -5,7 +5,7 @@ import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core
 import { hasAny } from "#src/core/component-api/names/tokens.ts";
 import type { JsonValue } from "#src/core/design/document.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
-import { ascending, definedFields, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { ascending, definedFields, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import {
   guess,
@@ -30,7 +30,7 @@ interface CalledNode extends Callee {
 const callees = new WeakMap<SketchNode, CalledNode>();
 
 function calleeOf(node: SketchNode): CalledNode {
-  return getOrCreate(callees, node, () => {
+  return callees.getOrInsertComputed(node, () => {
     const kind = catalog.get(node.kind);
     const strategy = node.kind === "cache" ? strategyOf(node) : undefined;
     const expectations = kind?.edges(definedFields({ strategy })) ?? { incomingMode: "synchronous" };

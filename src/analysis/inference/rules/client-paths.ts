@@ -1,7 +1,7 @@
 import { baseName } from "#src/core/component-api/names/tokens.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { excluding, groupBy, unique } from "#src/core/util/collections.ts";
+import { excluding, unique } from "#src/core/util/collections.ts";
 import { forwards, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { carries, type Flow, isOrdinaryCall, isOverhead, limitToJourneys } from "./node-traffic.ts";
 import { isPassThrough } from "./pass-through.ts";
@@ -60,7 +60,7 @@ export function groupByPath(node: SketchNode, flows: readonly Flow[]): readonly 
     if (main.every(({ skippedBy }) => skippedBy.has(client)))
       for (const { skippedBy } of main) skippedBy.delete(client);
   const keyOf = ({ journey }: Flow): string => limited.map(({ skippedBy }) => skippedBy.has(journey.source)).join();
-  return [...groupBy(flows, keyOf).values()];
+  return [...Map.groupBy(flows, keyOf).values()];
 }
 
 /** Stores a count of 0 for each journey of the clients that skip a connection. The next inference reads it back. */

@@ -1,6 +1,5 @@
 import { hasAny, stemsOf, type Tokens } from "#src/core/component-api/names/tokens.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { forwards, isStore, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import type { Flow } from "./node-traffic.ts";
 import { genericTokens } from "./routing.ts";
@@ -13,7 +12,7 @@ export function stemsFor(journey: Journey): Tokens {
   const { id, name = "", keywords = [] } = journey;
   // A keyword with a hyphen is a component type ID, so don't split it.
   const words = [id, name, ...keywords.filter((keyword) => !keyword.includes("-") && !typeKeywords.has(keyword))];
-  return getOrCreate(stemsByJourney, journey, () => stemsOf(words.join(" "), ignored));
+  return stemsByJourney.getOrInsertComputed(journey, () => stemsOf(words.join(" "), ignored));
 }
 
 /** These keywords match only the component type, so that "cache" doesn't claim "profile cache" by name. */

@@ -18,7 +18,7 @@ import { configuredReplicas } from "#src/core/component-api/replication.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, maxSkew, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { descending, getOrCreate, idsOf } from "#src/core/util/collections.ts";
+import { descending, idsOf } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
@@ -124,7 +124,7 @@ function instanceSizer({ today, catalog, scalable, maxUtilization }: InstancePro
           ? { count: readersFor(context, node, need), remaining: 0 }
           : instancesFor(context, node, need);
       // Far beyond the first estimate, a serial limit or a blocked callee is the problem, not the count.
-      const plausible = maxSkew * getOrCreate(firstCounts, need.node, () => Math.max(count, minPlausibleCount));
+      const plausible = maxSkew * firstCounts.getOrInsertComputed(need.node, () => Math.max(count, minPlausibleCount));
       const instances = Math.min(count, maxInstances, plausible);
       const helps = remaining < 1 && Number.isFinite(count) && instances > instanceSettingOf(context, need.node);
       return helps ? [context.setting(node, { type: "instances", title: "" }, { instances })] : [];

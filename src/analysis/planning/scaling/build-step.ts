@@ -19,7 +19,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
-import { ascending, groupBy, keyBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, keyBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { estimateDigits, roundDown } from "#src/core/util/precision.ts";
 import { required } from "#src/core/util/required.ts";
@@ -142,7 +142,7 @@ function listedChanges({ before, end }: Stage, applied: readonly AppliedRemedy[]
   // A component that the step adds has its size from the start.
   const listed = applied.filter(({ remedy }) => !isRoutine(remedy) && before.design.nodes.has(remedy.node));
   const context = new RemedyContext(end.trial);
-  const changes = [...groupBy(listed, changeKey).values()].map((same): AppliedRemedy => {
+  const changes = [...Map.groupBy(listed, changeKey).values()].map((same): AppliedRemedy => {
     const first = required(
       minBy(same, ({ dueAt }) => dueAt),
       "remedy",

@@ -9,7 +9,7 @@ import { journeyPhrase, journeyWithVerb, nodeName, nodeNames } from "#src/core/d
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { componentState } from "#src/core/results/component-state.ts";
-import { ascending, groupBy, unique } from "#src/core/util/collections.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import {
   formatDays,
   formatDurationMs,
@@ -89,7 +89,7 @@ function adviceFor(bottleneck: Bottleneck | null): string {
 
 function formatTradeOffs({ design, change }: ScalingStep): readonly string[] {
   const withTradeOff = change.moves.filter(({ tradeOff }) => tradeOff !== "");
-  const groups = groupBy(withTradeOff, ({ tradeOff }) => tradeOff);
+  const groups = Map.groupBy(withTradeOff, ({ tradeOff }) => tradeOff);
   return [...groups].map(([tradeOff, moves]) => `${namesOf(design, moves)}: ${tradeOff}`);
 }
 
@@ -131,7 +131,7 @@ interface MoveGroup {
 /** Groups a step's moves by type, with those that follow the load last. */
 export function groupMoves({ change, design }: ScalingStep): readonly MoveGroup[] {
   const ordered = change.moves.toSorted(ascending((move) => Number(isGradual(move))));
-  return [...groupBy(ordered, ({ type }) => type)].map(([type, moves]) => {
+  return [...Map.groupBy(ordered, ({ type }) => type)].map(([type, moves]) => {
     const ownTitle = moves.length === 1 && type !== "repartition" ? moves[0]?.title : undefined;
     return { title: ownTitle ?? `${remedyActions[type]} ${namesOf(design, moves)}`, moves };
   });

@@ -3,7 +3,7 @@ import { titleSubjectOf } from "#src/analysis/remedies/peers.ts";
 import { peersOf } from "#src/analysis/sets/equal-members.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatBytes, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import type { SizeRange, SizeType } from "./scaling-plan.ts";
 
@@ -41,7 +41,7 @@ export function formatSizes(design: Design, sizes: readonly SizeRange[]): readon
       )
       .join(", ");
   const ids = unique(sizes.map(({ node }) => node));
-  const lines = groupBy(ids, (id) => `${peersOf(design, catalog, id)[0]} ${rangesOf(id)}`);
+  const lines = Map.groupBy(ids, (id) => `${peersOf(design, catalog, id)[0]} ${rangesOf(id)}`);
   return [...lines.values()].map((members) => {
     const { each } = titleSubjectOf(design, members);
     return `${members.length > 1 ? capitalize(each) : each}: ${rangesOf(members[0] ?? "")}`;

@@ -11,7 +11,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
-import { descending, groupBy, joinNonEmpty, lookUpAll, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { descending, joinNonEmpty, lookUpAll, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -126,7 +126,7 @@ function describeStorage(end: Trial): string {
   const nameOf = ({ node }: StoredData): string => nodeName(end.design, node.node.id);
   const stores = [...storedDataOf(end).values()].filter(({ bytes }) => bytes >= minNotedBytes);
   if (stores.length === 0) return "";
-  const sizes = [...groupBy(stores, ({ basis }) => basis)].map(([basis, group]) => {
+  const sizes = [...Map.groupBy(stores, ({ basis }) => basis)].map(([basis, group]) => {
     const amounts = group.map(
       (data) =>
         `${nameOf(data)} ${data.isTyped ? "would" : "could"} store ${formatBytes(rough(data.bytes / data.copies))}`,
@@ -155,7 +155,7 @@ function describeSinglePoints({ analysis, compiled, design }: Trial): string {
 
 function describeCostDriver({ design, cost, load }: Trial): string {
   const { lines, monthlyTotal } = cost();
-  const groups = groupBy(lines, ({ of, id }) => (of === "node" ? nodeName(design, ownerId(id)) : "Data transfer"));
+  const groups = Map.groupBy(lines, ({ of, id }) => (of === "node" ? nodeName(design, ownerId(id)) : "Data transfer"));
   const costs = [...groups].map(([name, own]) => ({ name, monthly: sumBy(own, (line) => line.monthlyCost ?? 0) }));
   const largest = maxBy(costs, ({ monthly }) => monthly);
   if (!largest || !monthlyTotal || largest.monthly <= monthlyTotal / 3) return "";

@@ -22,7 +22,7 @@ import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { filterKeys, groupBy, hasKeys, idsOf, keyBy } from "#src/core/util/collections.ts";
+import { filterKeys, hasKeys, idsOf, keyBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -128,7 +128,7 @@ function withBillingMode(design: Design, node: DesignNode, kind: ComponentKind, 
 function impliedDataSettings(design: Design, node: DesignNode): Settings {
   const data = catalog.get(node.kind)?.data(node.settings);
   if (data?.pointBytes === undefined) return {};
-  const incoming = groupBy(resolvedEdges(design), ({ edge }) => edge.target);
+  const incoming = Map.groupBy(resolvedEdges(design), ({ edge }) => edge.target);
   const upstream = reachableFrom([node.id], (id) => incoming.get(id)?.map(({ edge }) => edge.source));
   const isBatched = [...upstream].some((id) => incoming.get(id)?.some(({ batch }) => batch > 1));
   const sizes = incoming.get(node.id)?.map((call) => callBytes(call, "write").request) ?? [];

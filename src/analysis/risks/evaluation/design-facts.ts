@@ -31,7 +31,7 @@ import { recordName } from "#src/core/design/names.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { handlesLoad } from "#src/core/results/verdict-report.ts";
-import { getOrCreate, indexById, keyBy, maxBy, sumBy } from "#src/core/util/collections.ts";
+import { indexById, keyBy, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
@@ -95,7 +95,7 @@ class LazyDesignFacts implements DesignFacts {
   }
 
   isSetOnAnyEdge(setting: string): boolean {
-    return getOrCreate(this.edgeSettingCache, setting, () =>
+    return this.edgeSettingCache.getOrInsertComputed(setting, () =>
       this.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting)),
     );
   }
@@ -105,7 +105,7 @@ class LazyDesignFacts implements DesignFacts {
   }
 
   call(edge: ResolvedEdge): CallFacts {
-    return getOrCreate(this.callById, edge.edge.id, () => callFacts(this, edge));
+    return this.callById.getOrInsertComputed(edge.edge.id, () => callFacts(this, edge));
   }
 }
 

@@ -3,7 +3,7 @@ import { canSpreadErrors } from "#src/analysis/what-if/journey-impact.ts";
 import { holdsWhileWaiting, requestRateOf, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
-import { groupBy, idsOf } from "#src/core/util/collections.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { StructureContext } from "./structural-rule.ts";
@@ -34,7 +34,7 @@ export function needsSolution({ design, analysis }: StructureContext, { node: id
   return calls.some(canSpreadErrors) || isRetriedUpstream(node) || callers.some((caller) => reactsTo(node, caller));
 }
 
-const rowsByJourney = memoize((design: DesignFacts) => groupBy(design.journeys, ({ total }) => total.id));
+const rowsByJourney = memoize((design: DesignFacts) => Map.groupBy(design.journeys, ({ total }) => total.id));
 
 /** A risk quotes a journey's total, so a row's usual failures count even if only its other rows need the node. */
 function totalErrorRate(design: DesignFacts, errorRates: SinglePoint["errorRates"], { total }: JourneyFacts): number {

@@ -15,7 +15,7 @@ import { entityName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
 import type { Staleness } from "#src/core/results/entity-report.ts";
-import { groupBy, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -159,7 +159,7 @@ function unboundedReads(context: StructureContext, journey: JourneyFacts): reado
       return { journey, entity, node, staleness };
     });
   });
-  return [...groupBy(reads, ({ staleness }) => staleness.node).values()].map((alike) => {
+  return [...Map.groupBy(reads, ({ staleness }) => staleness.node).values()].map((alike) => {
     const read = required(alike.find(({ node, staleness }) => node.id === staleness.node) ?? alike[0], "read");
     const { entity, node, staleness } = read;
     const title = `${capitalize(journey.name)} can get ${entityName(entity)} data of any age from ${node.name}`;

@@ -12,7 +12,7 @@ import type { Entity } from "#src/core/design/entities/entity.ts";
 import { operationOfUse } from "#src/core/design/entities/uses.ts";
 import { entityName } from "#src/core/design/names.ts";
 import type { EntityAccess, EntityProblem, EntityReport, HolderReport } from "#src/core/results/entity-report.ts";
-import { groupBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { required } from "#src/core/util/required.ts";
@@ -146,7 +146,7 @@ export const noHolder: StructuralRule = {
   source,
   check: (context) => {
     // A journey that both reads and writes the entity gets one risk at a time.
-    const byJourney = groupBy(problemsOf(context, "no-holder"), ({ journey, entity }) => `${journey} ${entity.id}`);
+    const byJourney = Map.groupBy(problemsOf(context, "no-holder"), ({ journey, entity }) => `${journey} ${entity.id}`);
     return [...byJourney.values()].map(([first]) => describeNoHolder(context, required(first, "problem")));
   },
 };
@@ -188,7 +188,7 @@ export const emptyFallback: StructuralRule = {
   readsTotals: true,
   source,
   check: (context) => {
-    const byStore = groupBy(problemsOf(context, "empty-fallback"), ({ node, entity }) => `${node} ${entity.id}`);
+    const byStore = Map.groupBy(problemsOf(context, "empty-fallback"), ({ node, entity }) => `${node} ${entity.id}`);
     return [...byStore.values()].map((problems) => {
       const { node, entity, name, data } = required(problems[0], "problem");
       const readers = journeysOf(
@@ -217,7 +217,7 @@ export const emptyFallback: StructuralRule = {
 
 /** Reports each set of stores that one request writes the same entity to. */
 export function entityDualWrites(context: StructureContext): readonly StructuralFinding[] {
-  const byStores = groupBy(problemsOf(context, "dual-write"), ({ nodes }) => JSON.stringify(nodes.toSorted()));
+  const byStores = Map.groupBy(problemsOf(context, "dual-write"), ({ nodes }) => JSON.stringify(nodes.toSorted()));
   return [...byStores.values()].map((problems) => {
     const { nodes, entity } = required(problems[0], "problem");
     const writers = journeysOf(

@@ -11,7 +11,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
 import { rateNounOf } from "#src/core/results/loads-report.ts";
-import { groupBy, maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxBy, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -182,7 +182,7 @@ function keyedUnitsOf(node: NodeFacts) {
       ({ to: store }) => store.role === "store" && store.callers.length === 1 && store.callees.length === 0,
     );
   const cells =
-    maxBy([...groupBy(callees.filter(ownsData), (call) => call.copyGroup).values()], (calls) => calls.length) ?? [];
+    maxBy([...Map.groupBy(callees.filter(ownsData), (call) => call.copyGroup).values()], (calls) => calls.length) ?? [];
   if (cells.length > 1) return { unit: "cell", count: cells.length, utilization: busiest(cells) };
   return { unit: "shard", count: numericSetting(node, "shards") ?? 1, utilization: metrics.demandUtilization };
 }

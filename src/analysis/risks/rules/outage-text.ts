@@ -11,7 +11,7 @@ import { journeySources } from "#src/core/design/queries.ts";
 import { isDown, outcomeOf, sharesOf, sumOutcomes } from "#src/core/engine/model/journey-outcome.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
 import type { SetText } from "#src/core/results/risk.ts";
-import { findById, groupBy, idsOf, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
+import { findById, idsOf, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -68,7 +68,7 @@ function groupByService(context: StructureContext, outage: OutageImpact): NamedO
   const totalsOf = (rows: readonly JourneyFacts[]): readonly JourneyFacts[] =>
     mergeRows(context, rows).map(({ total }) => total);
   const during = journeysDuring(context.design, outage);
-  const alike = groupBy(during, ({ outcome }) => formatShare(sharesOf(outcome).failed));
+  const alike = Map.groupBy(during, ({ outcome }) => formatShare(sharesOf(outcome).failed));
   const failing = [...alike.values()].flatMap(totalsOf);
   const affectedIds = new Set(idsOf(during));
   const isUnaffected = ({ id }: JourneyFacts): boolean => !affectedIds.has(id);
@@ -107,7 +107,7 @@ function hasClientWithoutJourney({ design: { nodes }, stored }: StructureContext
 /** Names a client once if all of its journeys are among these. */
 function namesByClient({ nameOf }: StructureContext, design: Journeys, journeys: readonly JourneyFacts[]): string[] {
   const sourceOf = ({ definition }: JourneyFacts): string => definition.source;
-  return [...groupBy(journeys, sourceOf)].flatMap(([source, own]) => {
+  return [...Map.groupBy(journeys, sourceOf)].flatMap(([source, own]) => {
     const isAll = own.length === design.journeys.filter((journey) => sourceOf(journey) === source).length;
     return isAll && own.length > 1 ? `all requests from ${nameOf(source)}` : own.map(({ name }) => name);
   });

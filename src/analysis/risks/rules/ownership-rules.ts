@@ -17,7 +17,7 @@ import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { listNames } from "#src/core/component-api/rules/rule-helpers.ts";
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
-import { findById, groupBy, keyBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { findById, keyBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { required } from "#src/core/util/required.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
@@ -221,7 +221,7 @@ export const dualWrite: StructuralRule = {
     "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: keeping systems in sync (citation not verified).",
   check(context) {
     const writes = context.design.nodes.flatMap((node) => findDualWrite(context, node) ?? []);
-    const byPair = groupBy(writes, ({ first, second }) => JSON.stringify([first.to.id, second.to.id].sort()));
+    const byPair = Map.groupBy(writes, ({ first, second }) => JSON.stringify([first.to.id, second.to.id].sort()));
     return [...byPair.values()].map(describeDualWrites);
   },
 };

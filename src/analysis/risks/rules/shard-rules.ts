@@ -12,7 +12,7 @@ import { entityName, journeyWithVerb } from "#src/core/design/names.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { ShardingReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
-import { groupBy, joinNonEmpty, minOf, sumBy } from "#src/core/util/collections.ts";
+import { joinNonEmpty, minOf, sumBy } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatCount,
@@ -97,7 +97,7 @@ function findScatteredJourneys(context: StructureContext): readonly StructuralFi
       const primary = primaryOf(resolved, node);
       return { ...access, primary, database: siblingShards(resolved, primary)[0] ?? primary };
     });
-    return [...groupBy(scattered, ({ journey, database }) => `${journey} ${database.node.id}`).values()].map(
+    return [...Map.groupBy(scattered, ({ journey, database }) => `${journey} ${database.node.id}`).values()].map(
       (reads) => {
         const { journey, by, shardsAsked, database } = required(reads[0], "read");
         const shardKey = shardKeyAt(resolved, entity, database).field ?? null;

@@ -5,7 +5,7 @@ import { journeysOfWholeCache, wholeCacheAt } from "#src/core/component-api/rule
 import { isManaged, requestRateOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { addTo, descending, groupBy, isSubset, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
+import { addTo, descending, isSubset, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { memoize } from "#src/core/util/memoize.ts";
@@ -114,7 +114,7 @@ function originsOf(caches: readonly NodeFacts[]): readonly NodeFacts[] {
   return unique(calls.map(({ to }) => to.primary));
 }
 
-const nodesByPrimary = memoize((design: DesignFacts) => groupBy(design.nodes, ({ primary }) => primary));
+const nodesByPrimary = memoize((design: DesignFacts) => Map.groupBy(design.nodes, ({ primary }) => primary));
 
 /** Returns a store and its replicas. */
 function copiesOf(design: DesignFacts, store: NodeFacts): readonly NodeFacts[] {

@@ -1,4 +1,4 @@
-import { findById, getOrCreate, maxBy, minBy } from "#src/core/util/collections.ts";
+import { findById, maxBy, minBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type Hosting, hostings, selfHosted } from "./hosting-table.ts";
 import { gibibyte } from "./machine-families.ts";
@@ -10,7 +10,9 @@ const hostingsByKind = new Map<string, readonly Hosting[]>();
 const machinesByHosting = new Map<Hosting, readonly Machine[]>();
 
 export function hostingsOf(kindId: string): readonly Hosting[] {
-  return getOrCreate(hostingsByKind, kindId, () => hostings.filter(({ kinds }) => kinds?.includes(kindId) ?? true));
+  return hostingsByKind.getOrInsertComputed(kindId, () =>
+    hostings.filter(({ kinds }) => kinds?.includes(kindId) ?? true),
+  );
 }
 
 /** Lists the hostings that run a product. All of them run a generic component. */
@@ -30,7 +32,7 @@ export function impliedHosting(kindId: string, machine: Machine): Hosting {
 /** Lists a hosting's machines by family and size, in its spelling. Null lists all plain VMs. */
 export function machinesFor(hosting: Hosting | null): readonly Machine[] {
   const { vendor, offers, unsold, spelling = "*" } = hosting ?? selfHosted;
-  return getOrCreate(machinesByHosting, hosting ?? selfHosted, () =>
+  return machinesByHosting.getOrInsertComputed(hosting ?? selfHosted, () =>
     allMachines()
       .filter(
         (machine) =>

@@ -1,6 +1,5 @@
 import * as v from "valibot";
 import { byDefinition, readForm, type SettingField } from "#src/core/design/setting-builders.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ComponentKind, KindDefinition, Preset } from "../kind.ts";
 import { withDeploymentChoices } from "./deployment-settings.ts";
 import { hostingsOf } from "./hostings.ts";
@@ -43,7 +42,10 @@ export function deploymentsOf<Schema extends v.GenericSchema<unknown, object>>(
         (definition.category === "data" && ["store", "replica"].includes(definition.role))),
     poolsMemory: definition.content !== undefined,
     referenceOf: (product) =>
-      getOrCreate(references, product, () => v.parse(definition.settings, product?.settings ?? {}) as SettingValues),
+      references.getOrInsertComputed(
+        product,
+        () => v.parse(definition.settings, product?.settings ?? {}) as SettingValues,
+      ),
   };
   const form = withDeploymentChoices(plainForm, kind.products, hostingsOf(kind.id), kind.servesQueries, kind.work);
 

@@ -1,5 +1,5 @@
 import { ownField } from "#src/core/design/json-value.ts";
-import { appendTo, groupBy } from "#src/core/util/collections.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
@@ -112,7 +112,7 @@ function buildIndex(): Map<string, NameEntry[]> {
   return entriesByKey;
 }
 
-const entriesByKind = groupBy(nameEntries, ({ kind }) => kind);
+const entriesByKind = Map.groupBy(nameEntries, ({ kind }) => kind);
 
 /** Returns a type's English names in lowercase, for search. */
 export function namesOfKind(kind: string): string[] {

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 import { splitJoined } from "./name-table.ts";
@@ -51,7 +50,7 @@ const stems = new WeakMap<Tokens, Tokens>();
 export function stemsOf(text: string, ignored?: Tokens): Tokens {
   const tokens = tokenize(text);
   if (ignored !== undefined) return new Set([...tokens].filter((token) => !ignored.has(token)).map(stem));
-  return getOrCreate(stems, tokens, () => new Set([...tokens].map(stem)));
+  return stems.getOrInsertComputed(tokens, () => new Set([...tokens].map(stem)));
 }
 
 const baseNames = new WeakMap<Tokens, string>();
@@ -59,7 +58,7 @@ const ordinal = /^(?:[a-z]|\d+|[a-z]\d+|one|two|three|four|high|medium|low|prior
 
 /** Strips numbering from a name, so that "Shard 1" and "Shard B" both become "shard". */
 export function baseName(tokens: Tokens): string {
-  return getOrCreate(baseNames, tokens, () =>
+  return baseNames.getOrInsertComputed(tokens, () =>
     [...tokens].flatMap((token) => (ordinal.test(token) ? [] : token.replace(/(?<=\p{L}{2})\d+$/u, ""))).join(" "),
   );
 }

@@ -1,4 +1,4 @@
-import { appendTo, groupBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { Design, DesignNode } from "../document.ts";
 import { collapsedViewOf } from "../geometry/collapsed-view.ts";
@@ -22,5 +22,5 @@ export const findSiblings = memoize((design: Design): readonly SiblingSet[] => {
   );
   const keyOf = ({ id, kind, parent }: DesignNode): string =>
     [kind, parent, ...unique(links.get(id) ?? []).sort()].join();
-  return [...groupBy(candidates, keyOf).values()].filter(({ length }) => length >= minCardMembers);
+  return [...Map.groupBy(candidates, keyOf).values()].filter(({ length }) => length >= minCardMembers);
 });

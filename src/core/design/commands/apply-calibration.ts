@@ -1,4 +1,4 @@
-import { groupBy, nonEmpty } from "#src/core/util/collections.ts";
+import { nonEmpty } from "#src/core/util/collections.ts";
 import type { Command, Design, JsonValue } from "../document.ts";
 import { checkMeasurements } from "../file/check-measurements.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
@@ -47,7 +47,7 @@ export const applyCalibration: Command<CalibrationArgs> = (design, { target, mea
   if (!measured.ok) return measured;
   return applyEach(
     measured.value,
-    groupBy(changes, ({ node }) => node),
+    Map.groupBy(changes, ({ node }) => node),
     (changed, [id, own]) => setFitted(changed, { id, changes: own, kinds }),
   );
 };

@@ -1,4 +1,4 @@
-import { definedFields, filterKeys, groupBy, nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, filterKeys, nonEmpty } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
@@ -216,7 +216,7 @@ function markDrawnOnlyIfInvalid(design: Design, edge: DesignEdge, kinds: KindDir
 
 /** Tests reachability over unconditional calls only. A cycle with a conditional call eventually terminates. */
 function isReachable({ edges }: Design, from: string, to: string): boolean {
-  const bySource = groupBy([...edges.values()].filter(isUnconditionalCall), ({ source }) => source);
+  const bySource = Map.groupBy([...edges.values()].filter(isUnconditionalCall), ({ source }) => source);
   return reachableFrom([from], (id) => bySource.get(id)?.map(({ target }) => target)).has(to);
 }
 

@@ -1,5 +1,5 @@
 import { checksum } from "#src/core/util/checksum.ts";
-import { getOrCreate, indexById, unique } from "#src/core/util/collections.ts";
+import { indexById, unique } from "#src/core/util/collections.ts";
 import type { Design } from "../document.ts";
 import type { DesignImage } from "../image-header.ts";
 
@@ -24,7 +24,7 @@ const refCache = new WeakMap<DesignImage, DesignImage>();
 
 export function toImageRef(image: DesignImage): DesignImage {
   if (isImageRef(image.data)) return image;
-  return getOrCreate(refCache, image, () => ({ ...image, data: `${refPrefix}${checksum(image.data)}` }));
+  return refCache.getOrInsertComputed(image, () => ({ ...image, data: `${refPrefix}${checksum(image.data)}` }));
 }
 
 /** Replaces the data of every image in the design with a reference. */

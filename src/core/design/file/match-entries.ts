@@ -1,5 +1,4 @@
 import { getNodeValue } from "jsonc-parser";
-import { groupBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { JsonValue, Settings } from "../document.ts";
 import { isPlainRecord, ownField } from "../json-value.ts";
@@ -59,7 +58,7 @@ export function matchItems(entries: readonly Entry[], before: unknown, after: re
     const value: unknown = isAligned ? before[index] : getNodeValue(entry.value);
     return { entry, index, value };
   });
-  const byIdentity = groupBy(items.toReversed(), ({ value }) => identityOf(value));
+  const byIdentity = Map.groupBy(items.toReversed(), ({ value }) => identityOf(value));
   const identical = after.map((value) => byIdentity.get(identityOf(value))?.pop());
   const used = new Set(identical);
   return after.map((value, index): Match => {

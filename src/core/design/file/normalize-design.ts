@@ -1,5 +1,5 @@
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
+import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isPlainRecord, ownField } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
@@ -149,7 +149,7 @@ export function normalizeDesign(
     const kind = record["kind"];
     if (table === "edges") return numericEdgeKeys;
     if (table !== "nodes" || typeof kind !== "string") return new Set();
-    return getOrCreate(numericKeysByKind, kind, () => new Set(kinds.numericSettings(kind)));
+    return numericKeysByKind.getOrInsertComputed(kind, () => new Set(kinds.numericSettings(kind)));
   }
 
   function parseNumbers(record: UnknownRecord, names: ReadonlySet<string>, path: Path): UnknownRecord {

@@ -1,4 +1,4 @@
-import { ascending, groupBy, maxOf } from "#src/core/util/collections.ts";
+import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Box } from "./box.ts";
@@ -103,7 +103,7 @@ export function indexBoxSides(boxes: Iterable<Box>, axis: Axis): BoxSides {
 }
 
 function groupIntoBands(boxes: Iterable<Box>, axis: Axis, across: Axis): readonly Band[] {
-  const byEnds = groupBy(boxes, (box) => Object.values(spanOf(box, axis)).join(" "));
+  const byEnds = Map.groupBy(boxes, (box) => Object.values(spanOf(box, axis)).join(" "));
   return [...byEnds.values()].map((same) => ({
     ...spanOf(required(same[0], "a box"), axis),
     lows: Float64Array.from(same, (box) => spanOf(box, across).low).sort(),

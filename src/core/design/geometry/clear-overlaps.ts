@@ -1,4 +1,4 @@
-import { appendTo, ascending, groupBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Axis } from "./box-sides.ts";
 import {
@@ -30,7 +30,7 @@ const stripWidth = 32;
  */
 export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis, obstacles: Obstacles): boolean {
   const stripOf = (at: number): number => Math.floor(at / stripWidth);
-  const strips = groupBy(segments, ({ at }) => stripOf(at));
+  const strips = Map.groupBy(segments, ({ at }) => stripOf(at));
   const findNeighbors = (segment: MovableSegment, from: number, to: number, minShared = -overlapTolerance) => {
     const [low, high] = [segment.low + minShared, segment.high - minShared];
     const found: number[] = [];

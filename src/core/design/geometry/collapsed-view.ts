@@ -1,4 +1,4 @@
-import { appendTo, getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
 import { ancestorsOf } from "../queries.ts";
 import { visibleSubset } from "../views/view.ts";
@@ -28,7 +28,7 @@ const views = new WeakMap<Design, CollapsedView>();
 
 /** Decides what every diagram shows. If nothing is hidden, the result's design is the same object. */
 export function collapsedViewOf(design: Design): CollapsedView {
-  return getOrCreate(views, design, () => buildView(visibleSubset(design)));
+  return views.getOrInsertComputed(design, () => buildView(visibleSubset(design)));
 }
 
 /** Gives each hidden item the geometry of the card or line that stands for it. */
@@ -60,7 +60,7 @@ function buildView(design: Design): CollapsedView {
   const shownAs = new Map<string, string>();
   const members = new Map<string, DesignNode[]>();
   const nodes = new Map<string, DesignNode>();
-  const children = groupBy(all, (node) => node.parent);
+  const children = Map.groupBy(all, (node) => node.parent);
   const cardInside = (id = ""): string | undefined => (members.has(id) ? id : shownAs.get(id));
   // The loop also visits the nodes that it appends, so parents come before their children.
   const queue = children.get(undefined) ?? [];
@@ -102,7 +102,7 @@ function buildView(design: Design): CollapsedView {
       const isAsDrawn = ![edge.source, edge.target].some((end) => shownAs.has(end));
       const name = isAsDrawn ? `${edge.name ?? ""} ${edge.course?.points}` : "";
       const ends = `${source} ${target} ${edge.drawnOnly === true} ${name}`;
-      const id = getOrCreate(drawnByEnds, ends, () => edge.id);
+      const id = drawnByEnds.getOrInsertComputed(ends, () => edge.id);
       shownAs.set(edge.id, id);
       appendTo(merged, id, edge);
       if (id === edge.id) edges.set(id, { ...(isAsDrawn ? edge : unrouted), source, target });

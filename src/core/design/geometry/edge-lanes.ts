@@ -1,4 +1,4 @@
-import { appendTo, groupBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
 import { clearBorders, clearOverlaps } from "./clear-overlaps.ts";
 import {
@@ -64,7 +64,7 @@ function positionAwayFromBoxes({ at, min, max, isPinned }: MovableSegment, axis:
 
 /** Groups parallel segments that overlap or are too close together. */
 function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly MovableSegment[])[] {
-  const strips = groupBy(segments.keys(), (index) => Math.floor((segments[index]?.at ?? 0) / laneWidth));
+  const strips = Map.groupBy(segments.keys(), (index) => Math.floor((segments[index]?.at ?? 0) / laneWidth));
   const parent = segments.map((_, index) => index);
   const rootOf = (index: number): number => {
     let root = index;

@@ -1,4 +1,4 @@
-import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
+import { ascending, sum } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Color, LineStyle, Shape, Side } from "../style/style.ts";
@@ -140,7 +140,7 @@ export function edgePorts(
   const portOf = (sided: SidedEdge, end: EdgeEnd): Port => {
     const add = (members: readonly SidedEdge[]): Port => {
       const side = end === "source" ? sided.from : sided.to;
-      const siblings = getOrCreate(bySide, `${sided.edge[end]}|${side}`, (): Port[] => []);
+      const siblings = bySide.getOrInsertComputed(`${sided.edge[end]}|${side}`, (): Port[] => []);
       const offsets = members.map((member) => offsetOf(member, side));
       const toward = offsets.includes(0) ? 0 : ((end === "source" ? 1 : -1) * sum(offsets)) / offsets.length;
       const isPointed = (sided.edge.shapes?.[end] ?? "rectangle") !== "rectangle";
@@ -152,7 +152,7 @@ export function edgePorts(
       return port;
     };
     const trunk = trunks.get(sided.edge.id);
-    return trunk?.end === end ? getOrCreate(trunkPorts, trunk, () => add(trunk.members)) : add([sided]);
+    return trunk?.end === end ? trunkPorts.getOrInsertComputed(trunk, () => add(trunk.members)) : add([sided]);
   };
   const pairs = edges.map((sided) => ({
     edge: sided.edge,

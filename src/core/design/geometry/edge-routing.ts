@@ -1,4 +1,4 @@
-import { getOrCreate, groupBy, maxBy, unique } from "#src/core/util/collections.ts";
+import { maxBy, unique } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { Position } from "../document.ts";
 import type { LineStyle } from "../style/style.ts";
@@ -96,7 +96,7 @@ export function routeEdges(
     extendToOutline(points, sided, "target");
   }
   const branches = new Map(unique(trunks.values()).flatMap((trunk) => [...findBranches(trunk, drafts)]));
-  const bySource = groupBy(
+  const bySource = Map.groupBy(
     all.flatMap((sided) => (isElbow(sided) ? [] : sided.edge)),
     ({ source }) => source,
   );
@@ -169,7 +169,7 @@ function draftElbows(
   const routeOnTrunk = (trunk: Trunk, { source, target, from, to }: SidedEdge, endpoints: EdgePorts) => {
     const [near, far, side] =
       trunk.end === "source" ? (["start", "end", from] as const) : (["end", "start", to] as const);
-    const distance = getOrCreate(trunkDistances, trunk, () => {
+    const distance = trunkDistances.getOrInsertComputed(trunk, () => {
       const ends = trunk.members.flatMap(({ edge }) => ports.get(edge.id)?.[far] ?? []);
       return trunkDistance(endpoints[near], side, ends, obstacles);
     });

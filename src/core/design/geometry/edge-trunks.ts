@@ -1,4 +1,4 @@
-import { appendTo, descending, groupBy } from "#src/core/util/collections.ts";
+import { appendTo, descending } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import { manhattanDistance } from "./box.ts";
 import { type EdgeEnd, type EdgeEnds, isLongSide, offsetOf, type SidedEdge, type Trunk } from "./edge-ports.ts";
@@ -27,7 +27,7 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
       const isSplit = styleKeyOf(straight) !== style || straight[end] !== sided.edge[end];
       return `${sideKey} ${style} ${sided.from === sided.to} ${isSplit && offsetOf(sided) > 0}`;
     };
-    const groups = groupBy(
+    const groups = Map.groupBy(
       mergeable.filter((sided) => !isLongSide(sided[end], sided[side])),
       keyOf,
     );
@@ -36,7 +36,7 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
   const trunks = new Map<string, Trunk>();
   for (const { end, group } of candidates.sort(descending(({ group }) => group.length))) {
     // A second edge between the same boxes stays apart, so that both are easy to see.
-    const byFarEnd = groupBy(
+    const byFarEnd = Map.groupBy(
       group.filter(({ edge }) => !trunks.has(edge.id)),
       ({ edge }) => (end === "source" ? edge.target : edge.source),
     );

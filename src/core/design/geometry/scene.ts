@@ -1,4 +1,4 @@
-import { ascending, definedFields, getOrCreate, indexById } from "#src/core/util/collections.ts";
+import { ascending, definedFields, indexById } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignNode, Position } from "../document.ts";
 import type { DesignImage } from "../image-header.ts";
 import type { IsContainer } from "../kind-directory.ts";
@@ -136,7 +136,7 @@ const backdropsByDesign = new WeakMap<Design, Scene["backdrops"]>();
 
 /** Returns the backdrops of a design's scene. It's cheap if the design is unchanged, or has only default cards. */
 export function backdropsOf(design: Design, isContainer: IsContainer): Scene["backdrops"] {
-  return getOrCreate(backdropsByDesign, design, () => {
+  return backdropsByDesign.getOrInsertComputed(design, () => {
     const hasCandidates =
       [...design.nodes.values()].some((node) => canBeBackdrop(node, isContainer)) ||
       [...design.annotations.values()].some(stacksLikeShape);

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { lazyPattern } from "#src/core/util/lazy-pattern.ts";
 import { charWidths } from "./char-widths.ts";
 
@@ -57,7 +56,7 @@ export function textWidth(text: string, fontSize: number, weight: FontWeight = 4
 }
 
 function charWidth(char: string, weight: FontWeight): number {
-  return getOrCreate(widthCache[weight], char, () => {
+  return widthCache[weight].getOrInsertComputed(char, () => {
     const baseChar = char.normalize("NFD").charAt(0);
     return widthCache[weight].get(baseChar) ?? fallbackWidths.find(([pattern]) => pattern().test(char))?.[1] ?? emWidth;
   });

@@ -1,4 +1,4 @@
-import { groupBy, mapValues, maxOf } from "#src/core/util/collections.ts";
+import { mapValues, maxOf } from "#src/core/util/collections.ts";
 import { type Box, centerOf, segmentsAlong } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
 import type { EdgeEnds } from "../geometry/edge-ports.ts";
@@ -39,7 +39,7 @@ export function countLanes(
       });
     const trackBefore = ({ at }: Run): number =>
       maxOf(cards, ([{ low }, box]) => (centerOf(box)[axis] < at ? low[axis] : -1), -1);
-    return mapValues(groupBy(runs, trackBefore), countSideBySide);
+    return mapValues(Map.groupBy(runs, trackBefore), countSideBySide);
   };
   return { x: countOn("x", "y"), y: countOn("y", "x") };
 }

@@ -1,10 +1,9 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { type GridGraph, type GridItem, groupsOf, isCard, type Twins } from "./grid-graph.ts";
 
 /** Pairs each group with the previous sibling that has the same types of members. */
 export function findTwins(graph: GridGraph): readonly Twins[] {
-  const sets = groupBy(groupsOf(graph).toReversed(), (group) => group.node.parent + signatureOf(group));
+  const sets = Map.groupBy(groupsOf(graph).toReversed(), (group) => group.node.parent + signatureOf(group));
   return [...sets.values()].flatMap((groups) => pairUp(groups.slice(0, -1), groups.slice(1)));
 }
 

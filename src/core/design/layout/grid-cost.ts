@@ -1,4 +1,4 @@
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { CellGrid } from "./cell-grid.ts";
 import {
   type Cell,
@@ -75,7 +75,7 @@ export class GridCost {
 
   /** @param frame the number of columns and rows that the cards should fit in */
   constructor(graph: GridGraph, preferences: GridPreferences, grid: CellGrid, frame: Cell) {
-    this.levels = groupBy(graph.items, ({ parent }) => parent);
+    this.levels = Map.groupBy(graph.items, ({ parent }) => parent);
     this.cards = graph.items.filter(isCard).map(({ low }) => low);
     this.groups = groupsOf(graph);
     this.preferences = preferences;

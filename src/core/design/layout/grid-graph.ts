@@ -1,4 +1,4 @@
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
 import type { IsContainer } from "../kind-directory.ts";
 import { endpointsInLayoutOrder } from "./flow-direction.ts";
@@ -69,7 +69,7 @@ export function leafOf({ callees: [leaf, other], parent }: GridItem): GridItem |
 
 /** Returns one graph for the top level, whose key is null, and one for the inside of each collapsed container. */
 export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, GridGraph> {
-  const childrenById = groupBy(inOrderOfUse(design), (node) => node.parent);
+  const childrenById = Map.groupBy(inOrderOfUse(design), (node) => node.parent);
   const graphs = new Map<DesignNode | null, { items: GridItem[]; links: GridLink[] }>();
   const itemsById = new Map<string, GridItem>();
   const ownerOf = new Map<GridItem, GridItem | null>();
@@ -146,8 +146,11 @@ export function connectedSets({ items, links }: GridGraph): readonly GridGraph[]
     const [one, other] = [leaderOf(source), leaderOf(target)];
     if (one !== other) leaders.set(other, one);
   }
-  const linksBySet = groupBy(links, ({ source }) => leaderOf(source));
-  return [...groupBy(items, leaderOf)].map(([leader, part]) => ({ items: part, links: linksBySet.get(leader) ?? [] }));
+  const linksBySet = Map.groupBy(links, ({ source }) => leaderOf(source));
+  return [...Map.groupBy(items, leaderOf)].map(([leader, part]) => ({
+    items: part,
+    links: linksBySet.get(leader) ?? [],
+  }));
 }
 
 /** Recomputes the span of each group from its members. Inner groups must come first. */

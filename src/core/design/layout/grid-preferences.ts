@@ -1,4 +1,3 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import type { Axis } from "../geometry/box-sides.ts";
 import { isShape } from "../style/shapes.ts";
 import { assignLayers } from "./assign-layers.ts";
@@ -104,9 +103,9 @@ function interchangeableCards({ items }: GridGraph): readonly (readonly GridItem
   const idsOf = (cards: readonly GridItem[]): readonly string[] => cards.map(({ node }) => node.id).sort();
   const keyOf = (card: GridItem): string =>
     JSON.stringify([card.node.parent, idsOf(card.callers), leafOf(card) ? 0 : idsOf(card.callees)]);
-  return [...groupBy(items.filter(isCard), keyOf).values()];
+  return [...Map.groupBy(items.filter(isCard), keyOf).values()];
 }
 
 function similarSiblings(items: readonly GridItem[]): readonly (readonly GridItem[])[] {
-  return [...groupBy(items, ({ depth, callees }) => `${depth} ${callees.length > 0}`).values()];
+  return [...Map.groupBy(items, ({ depth, callees }) => `${depth} ${callees.length > 0}`).values()];
 }

@@ -1,4 +1,4 @@
-import { ascending, groupBy, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
+import { ascending, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import { assignLayers } from "./assign-layers.ts";
 import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf, leafOf } from "./grid-graph.ts";
 
@@ -9,7 +9,7 @@ type Arc = readonly [GridItem, GridItem];
  * time.
  */
 export function assignLayeredCells(graph: GridGraph, frame: Cell): void {
-  const arcsByLevel = groupBy(graph.links.map(siblingsOf), ([source]) => source.parent);
+  const arcsByLevel = Map.groupBy(graph.links.map(siblingsOf), ([source]) => source.parent);
   const sizes = new Map<GridItem, Cell>();
   const groups = groupsOf(graph);
   for (const group of groups) sizes.set(group, placeLevel(group.children, arcsByLevel.get(group) ?? [], sizes, frame));
@@ -45,7 +45,7 @@ function placeLevel(
   const maxRows = arcs.length === 0 ? Math.max(3, Math.ceil(1.2 * side)) : frame.y;
   // A wrapped level has arrows that point left, so leave it to the search unless it's far too wide.
   const maxColumns = Math.max(2 * frame.x, 1.5 * side);
-  const arcsInto = groupBy(arcs, ([, target]) => target);
+  const arcsInto = Map.groupBy(arcs, ([, target]) => target);
   const total = { x: 0, y: 0 };
   const band = new Set<GridItem>();
   let x = 0;

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
 
 /** The fields that each diagram has its own values for. All other fields are shared. */
@@ -44,7 +43,7 @@ const subsets = new WeakMap<Design, Design>();
 export function visibleSubset(diagram: Design): Design {
   const { shown, ...design } = diagram;
   if (shown === undefined) return diagram;
-  return getOrCreate(subsets, diagram, () => {
+  return subsets.getOrInsertComputed(diagram, () => {
     const nodes = new Map([...design.nodes].filter(([id]) => !shown.hidden.has(id)));
     const edges = new Map([...design.edges].filter(([, { source, target }]) => nodes.has(source) && nodes.has(target)));
     return { ...design, nodes, edges };

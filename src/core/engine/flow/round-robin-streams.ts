@@ -1,4 +1,4 @@
-import { getOrCreate, mapValues, sumBy } from "#src/core/util/collections.ts";
+import { mapValues, sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { calledRoutine } from "../model/model-queries.ts";
 import { callsOf, childSteps, forEachStep, usesStation } from "./program-walk.ts";
@@ -29,8 +29,10 @@ export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, rea
         const target = call === null ? undefined : calledRoutine(model, call);
         const station = target === undefined ? null : firstStation(target.program);
         if (call === null || station === null) continue;
-        const byRouter = getOrCreate(byStation, station, () => new Map());
-        getOrCreate(byRouter, routine.node, () => ({ calls: new Set<number>(), share: fraction })).calls.add(call);
+        const byRouter = byStation.getOrInsertComputed(station, () => new Map());
+        byRouter
+          .getOrInsertComputed(routine.node, () => ({ calls: new Set<number>(), share: fraction }))
+          .calls.add(call);
       }
     });
   }

@@ -1,5 +1,5 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
@@ -57,7 +57,7 @@ const cache = new WeakMap<Traffic, StreamOrigins>();
  * get equal weight. A call cycle is followed once.
  */
 export function streamOrigins(network: Network): StreamOrigins {
-  return getOrCreate(cache, network.unthrottled, () => removeFeedback(traceInflows(network)));
+  return cache.getOrInsertComputed(network.unthrottled, () => removeFeedback(traceInflows(network)));
 }
 
 function traceInflows({ model, graph, conditions, unthrottled: traffic }: Network): readonly (readonly Inflow[])[] {

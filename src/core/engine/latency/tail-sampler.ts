@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ComplexVector, DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { massOf } from "./distribution-pieces.ts";
@@ -54,7 +53,7 @@ export class TailSampler {
 const samplers = new WeakMap<LatencyDistribution, TailSampler>();
 
 export function samplerOf(distribution: LatencyDistribution): TailSampler {
-  return getOrCreate(samplers, distribution, () => new TailSampler(distribution));
+  return samplers.getOrInsertComputed(distribution, () => new TailSampler(distribution));
 }
 
 /** Lazily computed series for P(latency > t) and its density, for t between two consecutive powers of two. */

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { arrivalCountDistribution } from "./arrival-count-distribution.ts";
 
 /** A single server that processes up to `size` items per batch. Times are in ms. */
@@ -105,7 +104,7 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
   const matrix = starts.map(({ taken }) => {
     const row = new Float64Array(levels.length);
     for (const { items, probability } of taken) {
-      const ends = getOrCreate(transitionCache, items, () => transitionsAfter(items));
+      const ends = transitionCache.getOrInsertComputed(items, () => transitionsAfter(items));
       addRow(row, ends, probability);
     }
     return row;

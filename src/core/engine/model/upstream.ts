@@ -1,4 +1,4 @@
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, CallSite, TimeDistribution } from "./analysis-model.ts";
 
 /**
@@ -103,7 +103,7 @@ export function groupCallsByUpstream({ calls }: AnalysisModel): readonly Upstrea
   calls.forEach((site, index) => {
     const { proxy } = site;
     if (proxy === undefined) return;
-    const group = getOrCreate(groups, proxy.upstream.id, () => ({ upstream: proxy.upstream, calls: [] }));
+    const group = groups.getOrInsertComputed(proxy.upstream.id, () => ({ upstream: proxy.upstream, calls: [] }));
     group.calls.push({ index, site, proxy });
   });
   return [...groups.values()];

@@ -1,4 +1,4 @@
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { bisect, clamp } from "#src/core/util/numbers.ts";
 import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -32,7 +32,7 @@ export function staleProbabilities(quorum: Quorum, messages: QuorumMessages, aft
   const { replicas, writeQuorum, readQuorum } = quorum;
   const tables = new Map<LatencyDistribution, TailTable>();
   const tableOf = (distribution: LatencyDistribution): TailTable =>
-    getOrCreate(tables, distribution, () => new TailTable(distribution));
+    tables.getOrInsertComputed(distribution, () => new TailTable(distribution));
   const written = tableOf(messages.write);
   const reads = tableOf(messages.read).points();
   const responses = tableOf(messages.response).points();

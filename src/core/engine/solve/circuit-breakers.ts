@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { AnalysisModel, CircuitBreaker } from "../model/analysis-model.ts";
 import { type BreakerCycle, type BreakerLoad, circuitBreakerCycle } from "../rate-limiting/circuit-breaker.ts";
 import { callOutcome } from "./call-outcome.ts";
@@ -230,7 +229,7 @@ function breakersOf(model: AnalysisModel): readonly EdgeBreaker[] {
   const byEdge = new Map<number, { breaker: CircuitBreaker; calls: number[] }>();
   model.calls.forEach(({ edge, circuitBreaker }, call) => {
     if (circuitBreaker === null) return;
-    getOrCreate(byEdge, edge, () => ({ breaker: circuitBreaker, calls: [] })).calls.push(call);
+    byEdge.getOrInsertComputed(edge, () => ({ breaker: circuitBreaker, calls: [] })).calls.push(call);
   });
   return [...byEdge].map(([edge, { breaker, calls }]) => ({ edge, breaker, calls }));
 }

@@ -1,4 +1,4 @@
-import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { streamOrigins } from "../flow/stream-origins.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
@@ -77,8 +77,8 @@ const cache = new WeakMap<Traffic, Map<number, readonly number[]>>();
 /** Returns the fraction of each station's offered load that comes from one journey. It doesn't vary with load. */
 export function journeyLoadFractions(prepared: PreparedModel, journey: number): readonly number[] {
   const { model, graph, conditions, unthrottled, stations } = prepared;
-  const byJourney = getOrCreate(cache, unthrottled, () => new Map());
-  return getOrCreate(byJourney, journey, () => {
+  const byJourney = cache.getOrInsertComputed(unthrottled, () => new Map());
+  return byJourney.getOrInsertComputed(journey, () => {
     const own = solveTraffic({ ...model, journeys: model.journeys.slice(journey, journey + 1) }, graph, conditions, 1);
     return stations.map((usage, index) => {
       // The time that a blocking visit takes depends on the load, so those visits count equally.

@@ -3,7 +3,7 @@ import { headLength } from "#src/core/design/geometry/arrow-heads.ts";
 import { zeroPoint } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */
@@ -40,7 +40,7 @@ export function groupIntoBundles(
       edgeStyle.isDimmed,
       edgeStyle.isSelected,
     ].join();
-    getOrCreate(bundles, key, () => ({ key, edgeStyle, ids: [] })).ids.push(id);
+    bundles.getOrInsertComputed(key, () => ({ key, edgeStyle, ids: [] })).ids.push(id);
   }
   return [...bundles.values()].sort(
     ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : lineLayer(edgeStyle.line))),

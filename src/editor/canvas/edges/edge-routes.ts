@@ -17,7 +17,7 @@ import {
   routeEdges,
 } from "#src/core/design/geometry/edge-routing.ts";
 import { backdropsOf, boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { getOrCreate, idsOf, lookUpAll } from "#src/core/util/collections.ts";
+import { idsOf, lookUpAll } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 export type Routes = ReadonlyMap<string, EdgeRoute>;
@@ -32,7 +32,7 @@ const containerIds = new WeakMap<Design["nodes"], readonly string[]>();
 /** Returns the boxes of the expanded containers, the backdrops, and the frames. */
 export function groupBoxesOf(design: Design, boxes: BoxesById): readonly GroupBox[] {
   const { nodes, annotations } = design;
-  const ids = getOrCreate(containerIds, nodes, () =>
+  const ids = containerIds.getOrInsertComputed(nodes, () =>
     idsOf([...nodes.values()].filter(({ kind, collapsed }) => kindDirectory.isContainer(kind) && !collapsed)),
   );
   const frames = [...annotations.values()].filter(({ type }) => type === "frame");

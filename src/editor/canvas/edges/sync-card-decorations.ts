@@ -3,7 +3,7 @@ import { cardScales } from "#src/analysis/appearance/card-layout.ts";
 import { setSizeOf, sheetCount } from "#src/analysis/appearance/node-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { CardDecorations, TagShape } from "#src/core/design/geometry/card-decorations.ts";
-import { definedFields, getOrCreate, sameEntries } from "#src/core/util/collections.ts";
+import { definedFields, sameEntries } from "#src/core/util/collections.ts";
 import { callAll } from "#src/core/util/listeners.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -55,7 +55,11 @@ const interned = new Map<string, CardDecorations>();
 function intern(sheets: number, hasStep: boolean, size: ScreenSize, tag?: TagShape, label?: Box): CardDecorations {
   const key = `${sheets} ${hasStep} ${size} ${tag?.width} ${tag?.height} ${tag?.below} ${JSON.stringify(label)}`;
   const compactFontSize = size === "whole" || size === "far" ? undefined : cardScales[size].fontSize;
-  return getOrCreate(interned, key, () => ({ sheets, hasStep, ...definedFields({ compactFontSize, tag, label }) }));
+  return interned.getOrInsertComputed(key, () => ({
+    sheets,
+    hasStep,
+    ...definedFields({ compactFontSize, tag, label }),
+  }));
 }
 
 /** Keeps `cardDecorationsSlice` up to date. Returns a function that stops it. */

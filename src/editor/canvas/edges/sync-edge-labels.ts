@@ -15,7 +15,7 @@ import { backdropsOf } from "#src/core/design/geometry/scene.ts";
 import { drawnNodeOf } from "#src/core/design/style/shape-annotations.ts";
 import { outlineOf } from "#src/core/design/style/shapes.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import { getOrCreate, lookUpAll, mapValues, sameEntries } from "#src/core/util/collections.ts";
+import { lookUpAll, mapValues, sameEntries } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { hasChanged } from "#src/editor/session/has-changed.ts";
@@ -108,7 +108,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     shapeCache = new Map();
     shapes = mapValues(collectLabels(session, canvas.getState()), (label) => {
       const key = JSON.stringify(label);
-      return getOrCreate(shapeCache, key, () => cacheBefore.get(key) ?? edgeLabelShapes(label));
+      return shapeCache.getOrInsertComputed(key, () => cacheBefore.get(key) ?? edgeLabelShapes(label));
     });
     return !sameEntries(shapes, shapesBefore);
   };

@@ -18,7 +18,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
-import { getOrCreate, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
+import { idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -205,7 +205,7 @@ function useGroupAppearance(group: DesignNode, ids: readonly string[]): GroupApp
       const next = groupAppearance(diagram, group, groups, catalog, throughput, (node, kind) => {
         const { id } = node;
         const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];
-        const selectCard = getOrCreate(cardSelectors, id, () =>
+        const selectCard = cardSelectors.getOrInsertComputed(id, () =>
           createCardSelector({
             node,
             kind,

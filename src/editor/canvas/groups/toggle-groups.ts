@@ -4,7 +4,6 @@ import type { SiblingSet } from "#src/core/design/collapse/find-siblings.ts";
 import { type ArrangementMemory, setCollapsed } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -63,6 +62,6 @@ export function setGroupsCollapsed(session: Session, ids: readonly string[], isC
   // A read-only design can still change, such as in a room, so the choices apply to each new version.
   const results = new WeakMap<Design, Design>();
   ui.set(unsavedGroupsSlice, (saved) => {
-    return getOrCreate(results, saved, () => apply(apply(saved, false), true));
+    return results.getOrInsertComputed(saved, () => apply(apply(saved, false), true));
   });
 }

@@ -5,7 +5,6 @@ import { designWithRow } from "#src/analysis/paths/split-by-service.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import { findRow } from "#src/core/results/journey-rows.ts";
 import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSelectedRow } from "#src/editor/shared/journeys/selected-row.ts";
 import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
@@ -75,7 +74,7 @@ function useSteadySequence(journeyId: string): JourneySequence | null {
   );
   return useMemo(() => {
     if (sequence === null || sequence.meanMs !== null || last === undefined) return sequence;
-    const byEdge = groupBy(sequenceCalls(last.items), ({ edge }) => edge);
+    const byEdge = Map.groupBy(sequenceCalls(last.items), ({ edge }) => edge);
     const uses = new Map<string, number>();
     const items = mapCalls(sequence.items, ({ edge }) => {
       const use = uses.get(edge) ?? 0;

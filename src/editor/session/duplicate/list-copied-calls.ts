@@ -5,7 +5,7 @@ import { mapRecords, omit, withField } from "#src/core/design/commands/command-r
 import type { Design } from "#src/core/design/document.ts";
 import { edgesFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { type RouteCall, type RouteEntry, withListedCalls } from "#src/core/design/route.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type Duplication, userShareKey } from "./connect-copies.ts";
 
@@ -47,7 +47,7 @@ function shareCalls(duplication: Duplication, inferred: Design, { caller, calls 
     const members = membersWith(inferred, copyIds, before.edges.get(edge)?.target ?? "");
     return [members, operation, condition, path].join(" ");
   };
-  const groups = groupBy(calls, keyOf);
+  const groups = Map.groupBy(calls, keyOf);
   const shared = calls.flatMap((call) => {
     const group = groups.get(keyOf(call)) ?? [];
     if (!group.some(({ edge }) => copyIds.has(edge))) return call;
@@ -106,7 +106,7 @@ function withReplicaStandIns(duplication: Duplication, caller: string): Duplicat
 function mergeShares(before: Design, calls: readonly RouteCall[]): readonly RouteCall[] {
   const isNewShare = (call: RouteCall): boolean => !before.edges.has(call.edge) && countOf(call) < 1;
   const keyOf = (call: RouteCall): string => JSON.stringify(omit(call, "calls"));
-  const groups = groupBy(calls.filter(isNewShare), keyOf);
+  const groups = Map.groupBy(calls.filter(isNewShare), keyOf);
   return calls.flatMap((call) => {
     const group = groups.get(keyOf(call));
     if (group === undefined || !isNewShare(call)) return call;

@@ -1,6 +1,5 @@
 import { maxComparedOptions } from "#src/analysis/comparison/option-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ComparisonQuery } from "#src/editor/session/ports.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { defineSlice } from "#src/editor/ui-store/ui-store.ts";
@@ -21,7 +20,9 @@ let objectCount = 0;
 
 /** An edit replaces the objects that it changes, so their identity stands for their content. */
 export function identityOf(value: unknown): unknown {
-  return typeof value === "object" && value !== null ? getOrCreate(objectIds, value, () => ++objectCount) : value;
+  return typeof value === "object" && value !== null
+    ? objectIds.getOrInsertComputed(value, () => ++objectCount)
+    : value;
 }
 
 /** Only an export includes the notes, so that typing one doesn't restart the pane's comparison. */

@@ -2,7 +2,6 @@ import { useCallback, useContext, useEffect, useState, useSyncExternalStore } fr
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isImageRef } from "#src/core/design/file/image-refs.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { addListener, callAll } from "#src/core/util/listeners.ts";
 import { reconnectEvent } from "#src/core/util/load-error.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -69,7 +68,7 @@ const dataUrls = new WeakMap<object, string>();
 function iconUrlOf(id: string | null): string | null {
   if (icons === null || id === null) return null;
   const logo = icons.loadedLogos.get(id);
-  if (logo !== undefined) return getOrCreate(dataUrls, logo, () => toDataUrl(logo));
+  if (logo !== undefined) return dataUrls.getOrInsertComputed(logo, () => toDataUrl(logo));
   if (!requestedIds.has(id)) void icons.importIcon(id).then(() => callAll(listeners));
   requestedIds.add(id);
   return null;
@@ -117,7 +116,7 @@ export function useLogoUrl(node: DesignNode | undefined, kind: ComponentKind | u
     // An image and the node that shows it change in one edit, so the image needs no subscription.
     const image = node?.image === undefined ? undefined : session?.getDesign().images.get(node.image);
     if (image !== undefined && !isImageRef(image.data))
-      return getOrCreate(dataUrls, image, () => `data:${image.type};base64,${image.data}`);
+      return dataUrls.getOrInsertComputed(image, () => `data:${image.type};base64,${image.data}`);
     if (icons === null || node === undefined || kind === undefined || !showLogos.isOn()) return null;
     return iconUrlOf(icons.iconIdOf(node, kind, session?.getDiagram()));
   };

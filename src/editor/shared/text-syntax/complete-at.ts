@@ -1,7 +1,6 @@
 import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { Draft } from "#src/io/text-syntax/design-draft.ts";
 import { namesProduct, typeInParentheses } from "#src/io/text-syntax/name-qualifiers.ts";
 import { NodeNameIndex } from "#src/io/text-syntax/node-name-index.ts";
@@ -67,7 +66,7 @@ export function completeAt(text: string, caret: number, design: Design, isWholeD
   const typed = text.slice(at.from, at.to);
   const texts = choices.map(textOf);
   if (texts.includes(typed) || texts[0]?.toLowerCase() === typed.toLowerCase()) return [];
-  return [...groupBy(choices.slice(0, maxChoices), ({ title }) => title.toLowerCase()).values()]
+  return [...Map.groupBy(choices.slice(0, maxChoices), ({ title }) => title.toLowerCase()).values()]
     .flatMap((same) => same.slice(0, 1))
     .map((choice) => {
       const insertText = textOf(choice) + suffix;

@@ -5,7 +5,7 @@ import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { ascending, getOrCreate, type UnknownRecord } from "#src/core/util/collections.ts";
+import { ascending, type UnknownRecord } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { writeFact } from "#src/io/text-syntax/declarations/record-facts.ts";
 import { exampleOf } from "#src/io/text-syntax/facts/text-phrase.ts";
@@ -72,7 +72,7 @@ export function choicesFor(node: DesignNode): NodeChoices {
   const kind = catalog.get(node.kind);
   const values = { ...presetForNode(node), ...node.settings };
   if (kind === undefined || kind.check(values).length > 0) return { settings: [], machines: [] };
-  return getOrCreate(cache, JSON.stringify([kind.id, values]), () => {
+  return cache.getOrInsertComputed(JSON.stringify([kind.id, values]), () => {
     const deployment = kind.deployment(values);
     const hostings = deployment?.hosting ? [deployment.hosting] : hostingsFor(kind.id, deployment?.product?.id);
     const hasMachines = deployment?.hasFixedSize === false;

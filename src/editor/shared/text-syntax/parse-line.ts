@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { checkTextSize } from "#src/io/text-syntax/check-text-size.ts";
 import { parseStatements } from "#src/io/text-syntax/parse-statements.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
@@ -11,5 +10,5 @@ export function parseLine(line: string): ParsedText {
   if (checkTextSize(line, true) !== null) return parseLine("");
   if (cache.size > maxCachedLines) cache.clear();
   // Out of context, a journey header is only recognized before a brace.
-  return getOrCreate(cache, line, () => parseStatements(/^\s*journey [^{]*$/i.test(line) ? `${line}{` : line));
+  return cache.getOrInsertComputed(line, () => parseStatements(/^\s*journey [^{]*$/i.test(line) ? `${line}{` : line));
 }

@@ -10,7 +10,7 @@ import {
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { isOverloaded, type NodeLoad } from "#src/core/results/loads-report.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import { getOrCreate, maxBy } from "#src/core/util/collections.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 
 export interface ChartSample {
@@ -39,7 +39,7 @@ const trafficByPoint = new WeakMap<SeriesPoint, ReturnType<typeof trafficAt>>();
 
 function trafficSeries(points: readonly SeriesPoint[]): readonly ReturnType<typeof trafficAt>[] {
   return points.map((point, index) => {
-    return getOrCreate(trafficByPoint, point, () => trafficAt(points, index));
+    return trafficByPoint.getOrInsertComputed(point, () => trafficAt(points, index));
   });
 }
 

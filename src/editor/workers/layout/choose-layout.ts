@@ -8,7 +8,7 @@ import { gridLayout, type Placement } from "#src/core/design/layout/grid-layout.
 import { isMovableNote, placeNotes } from "#src/core/design/layout/place-notes.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { placementBetween, withPlacements } from "#src/core/design/placements.ts";
-import { getOrCreate, indexById, mapValues } from "#src/core/util/collections.ts";
+import { indexById, mapValues } from "#src/core/util/collections.ts";
 import type { LayoutRequest } from "#src/editor/session/ports.ts";
 import { labelOf, type ScoredLayout, scoreLayout } from "./score-layout.ts";
 
@@ -42,7 +42,7 @@ export function chooseLayout(search: LayoutSearch, onProgress: LayoutRequest["on
   // Many candidates are the same, and routing them is slow.
   const rated = new Map<string, ScoredLayout>();
   const rate = (placement: Placement): ScoredLayout =>
-    getOrCreate(rated, JSON.stringify([...placement.positions, ...placement.sizes]), () =>
+    rated.getOrInsertComputed(JSON.stringify([...placement.positions, ...placement.sizes]), () =>
       scoreLayout(withNotesBeside(withPlacements(design, placement)), target, direction),
     );
   /** Aligns a layout in evenly spaced rows and columns, unless that makes it worse. */

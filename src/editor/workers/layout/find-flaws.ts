@@ -13,7 +13,7 @@ import { countOverlaps } from "#src/core/design/layout/count-overlaps.ts";
 import { findTwins } from "#src/core/design/layout/find-twins.ts";
 import { type GridItem, gridGraphsOf, isCard } from "#src/core/design/layout/grid-graph.ts";
 import { findChains } from "#src/core/design/layout/grid-preferences.ts";
-import { groupBy, minOf } from "#src/core/util/collections.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 
 /** The number of times that a layout has each flaw. */
@@ -42,7 +42,7 @@ export function findFlaws(design: Design, boxes: BoxesById): Flaws {
     const { x, y } = offsetOf(group, item);
     return { x: Math.abs(x), y: Math.abs(y) };
   };
-  const overlapping = [...groupBy(graph.items, ({ parent }) => parent)].flatMap(([parent, items]) => {
+  const overlapping = [...Map.groupBy(graph.items, ({ parent }) => parent)].flatMap(([parent, items]) => {
     const siblings = items.map((item) => expandBox(boxOf(item), isCard(item) ? slack : 0));
     return siblings.filter((box) => countOverlaps(box, siblings) > 1 || (parent && !containsBox(boxOf(parent), box)));
   });

@@ -1,6 +1,5 @@
 import * as v from "valibot";
 import { recoveredListStart, type StoredDesign, type StoredVersion } from "#src/core/design/file/stored-design.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 
 /** A record exported by the recovery page. An earlier version has the ID of its design. */
 const rawRecord = v.object({
@@ -33,11 +32,11 @@ export function readRecoveredList(bytes: Uint8Array): readonly StoredDesign[] | 
     const parsed = v.safeParse(rawRecord, item);
     return parsed.success ? [parsed.output] : [];
   });
-  const versions = groupBy(
+  const versions = Map.groupBy(
     records.filter(({ store }) => store === "snapshots"),
     ({ id }) => id,
   );
-  const names = groupBy(
+  const names = Map.groupBy(
     records.filter(({ store }) => store === "versionNames"),
     ({ id }) => id,
   );

@@ -13,7 +13,6 @@ import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import { pruneViews } from "#src/core/design/prune-views.ts";
 import { noRemovedItems, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
@@ -63,7 +62,7 @@ function describeLostEdits(design: Design, change: Change, removed: RemovedItems
   const lost = changedRecordsOf(design, change).filter(
     ({ current, before, after }) => before && after && current === undefined,
   );
-  const byAction = groupBy(lost, ({ before }) => {
+  const byAction = Map.groupBy(lost, ({ before }) => {
     const proposal = change.proposals?.records.find((record) => record.before === before)?.before;
     return proposal ? describeRemoval(design, proposal, removed) : "deleted";
   });

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { definedFields, findById, getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, findById } from "#src/core/util/collections.ts";
 import type {
   EncryptedRoom,
   RelayError,
@@ -113,7 +113,7 @@ export function joinRoom(ticket: RoomCredentials, options: RelayOptions = {}): E
     const from = state.is === "in" ? findById(state.others, sender) : undefined;
     const ciphertext = fromBase64(text);
     if (from === undefined || ciphertext === null) return;
-    const unpacker = getOrCreate(unpackers, sender, () => createUnpacker(ciphers, contextOf(sender)));
+    const unpacker = unpackers.getOrInsertComputed(sender, () => createUnpacker(ciphers, contextOf(sender)));
     for (const message of await unpacker.take(ciphertext)) if (!hasLeft) messageListeners.tell(message, from);
   }
 

@@ -1,6 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
 import type { Shape } from "#src/core/design/style/style.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
   addWarning,
@@ -65,7 +64,7 @@ export class Chart {
 
   /** Gets or creates a component. Its name defaults to its key. */
   component(key: string, at: SourceLocation): ChartNode {
-    return getOrCreate(this.nodes, key, () => {
+    return this.nodes.getOrInsertComputed(key, () => {
       checkCount(this.nodes.size + 1, "components", at);
       return { key, at, name: key, isGroup: false };
     });

@@ -1,16 +1,7 @@
 import { isAsyncIfDashed } from "#src/analysis/inference/rules/guess-from-labels.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import {
-  appendTo,
-  definedFields,
-  getOrCreate,
-  groupBy,
-  hasKeys,
-  sumBy,
-  totalsBy,
-  unique,
-} from "#src/core/util/collections.ts";
+import { appendTo, definedFields, hasKeys, sumBy, totalsBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type ImportedMessage, maxCallsPerRequest, type SourceLocation } from "../../import/imported-graph.ts";
 import { kindOf, roleOf } from "../../import/weigh-clues.ts";
@@ -85,7 +76,7 @@ export class Sequence {
     const { source, target, at } = message;
     if (source === target || (this.exportedOperation === undefined ? this.#isReply(message) : message.isDashed)) return;
     // A dashed arrow that answers nothing is a delivery, such as from a queue to its consumer.
-    const pair = getOrCreate(this.#pairs, `${source}\n${target}`, () => ({
+    const pair = this.#pairs.getOrInsertComputed(`${source}\n${target}`, () => ({
       isAsync: message.isAsync || (message.isDashed && isAsyncIfDashed(message.label)),
       hasDashedReply: false,
     }));
@@ -101,7 +92,7 @@ export class Sequence {
       parent: this.#received.get(source)?.at(-1) ?? null,
       order: this.#nextOrder(source, path),
     });
-    getOrCreate(this.#callers, target, () => source);
+    this.#callers.getOrInsertComputed(target, () => source);
     for (const { callers } of path) callers.add(source);
   }
 
@@ -129,8 +120,8 @@ export class Sequence {
       ({ runs, omitsCalls }) => (omitsCalls ? 0 : runs),
     );
     const parallelCallers = new Set(messages.flatMap(({ source, parallel }) => (parallel === undefined ? [] : source)));
-    for (const ofPair of groupBy(this.#calls, ({ source, target }) => `${source}\n${target}`).values())
-      for (const calls of groupBy(ofPair, ({ isAsync }) => isAsync).values()) {
+    for (const ofPair of Map.groupBy(this.#calls, ({ source, target }) => `${source}\n${target}`).values())
+      for (const calls of Map.groupBy(ofPair, ({ isAsync }) => isAsync).values()) {
         const [first] = calls;
         if (first === undefined) continue;
         const { source, target, at, isAsync, isReplication, order } = first;

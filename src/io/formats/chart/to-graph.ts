@@ -1,5 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
-import { addTo, definedFields, groupBy, joinNonEmpty } from "#src/core/util/collections.ts";
+import { addTo, definedFields, joinNonEmpty } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { readSizes, withoutCount } from "../drawing/read-sizes.ts";
@@ -82,7 +82,7 @@ export function toGraph(chart: Chart): ImportedGraph {
 /** Results show only names, so "Lambda⏎Resize" beside "Lambda⏎Notify" needs its second line in the name. */
 function qualifyEqualNames({ nodes, isExport }: Chart): void {
   if (isExport) return;
-  for (const namesakes of groupBy(nodes.values(), ({ name }) => name).values()) {
+  for (const namesakes of Map.groupBy(nodes.values(), ({ name }) => name).values()) {
     const qualifiers = new Set(namesakes.map(({ subtitle = "" }) => subtitle.split("\n")[0]));
     for (const node of qualifiers.size > 1 ? namesakes : []) {
       const [qualifier, ...below] = node.subtitle?.split("\n") ?? [];

@@ -1,4 +1,4 @@
-import { getOrCreate, mapValues } from "#src/core/util/collections.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf, isRelativePath, joinPath } from "../../import/paths.ts";
@@ -180,10 +180,10 @@ export class ProjectLoader {
 
   /** Returns a file's content with its variables substituted, and with one syntax for the keys that have two. */
   #read(file: SourceFile, environment: Environment): OptionalNode {
-    const cache = getOrCreate(this.#interpolated, environment, () => new Map());
-    return getOrCreate(cache, file.path, () => {
+    const cache = this.#interpolated.getOrInsertComputed(environment, () => new Map());
+    return cache.getOrInsertComputed(file.path, () => {
       let root: OptionalNode;
-      for (const document of getOrCreate(this.#documents, file.path, () => parseYaml(file, this.budget)))
+      for (const document of this.#documents.getOrInsertComputed(file.path, () => parseYaml(file, this.budget)))
         if (document.fields) root = this.#merge(root, normalize(this.#substitute(document, environment), environment));
       return root;
     });

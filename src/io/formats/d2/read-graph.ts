@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import { firstLineOf } from "../../import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
@@ -24,7 +23,7 @@ function findPages(input: ReadInput): readonly Page[] {
 
   function importFile(name: string, at: SourceLocation): readonly Statement[] {
     const path = toFilePath(at.file, name);
-    return getOrCreate(imports, path, () => {
+    return imports.getOrInsertComputed(path, () => {
       const file = input.findFile(path);
       if (file === undefined) missing.set(path, { message: describeMissingFile(path), at });
       return parseD2(file?.text ?? "", { file: path, line: 1 });

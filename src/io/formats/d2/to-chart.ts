@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { Chart, type ChartNode, setLabel, setShape } from "../chart/chart.ts";
 import { parseLabel, parseLabelLines } from "../chart/label.ts";
 import { parseIconName } from "../chart/parse-icon-name.ts";
@@ -19,7 +18,7 @@ export function toChart(tree: ShapeTree): Chart {
   const componentOf = (shape: Shape): Shape => {
     const table = hasRows(shape.parent) ? (shape.parent ?? shape) : shape;
     const { parent } = table;
-    return parent && getOrCreate(databases, parent, () => isDatabase(parent)) ? parent : table;
+    return parent && databases.getOrInsertComputed(parent, () => isDatabase(parent)) ? parent : table;
   };
   const edges = tree.edges.filter((edge) => tree.get(edge, "style.opacity") !== "0");
   const connected = new Set(edges.flatMap(({ left, right }) => [componentOf(left), componentOf(right)]));

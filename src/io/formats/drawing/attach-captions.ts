@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { areaOf, centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { distanceToBox, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
@@ -21,7 +21,7 @@ export function attachCaptions(visuals: readonly Visual[]): void {
   const hasText = reachableFrom(labeled, ({ parent }) => parent && [parent]);
   const blanks = visuals.filter((visual) => isDrawn(visual, "component") && !hasText.has(visual));
   const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
-  const topTexts = groupBy(
+  const topTexts = Map.groupBy(
     visuals.filter((one) => one.role === "text" && isAtTop(one)),
     ({ parent }) => parent,
   );

@@ -4,7 +4,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import { areaOf } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseStep } from "#src/core/design/text/parse-step.ts";
-import { definedFields, descending, groupBy, nonEmpty } from "#src/core/util/collections.ts";
+import { definedFields, descending, nonEmpty } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
@@ -94,7 +94,7 @@ function toConnections(links: readonly Link[], file: string): ImportedConnection
   // If every line is dashed, that's the diagram's style and doesn't mean async.
   const hasSolidLines = links.some(({ wire }) => !wire.line.isDashed);
   const endsOf = ({ source, target }: Link): string => `${source.shape.key}\n${target.shape.key}`;
-  const parallel = groupBy(links, endsOf);
+  const parallel = Map.groupBy(links, endsOf);
   const usedWires = new Set<Wire>();
   return links.map((link): ImportedConnection => {
     const { wire, source, target } = link;
@@ -159,7 +159,7 @@ function labelOf({ wire: { label } }: Link): string {
 
 /** Joined lines can give one link many times. An unlabeled line merges with a labeled one later, as a typed one does. */
 function withoutDuplicates(links: readonly Link[]): Link[] {
-  const copies = groupBy(links, (link) => {
+  const copies = Map.groupBy(links, (link) => {
     const isDirected = link.wire.arrowheads === 1;
     const ends = [link.source.shape.key, link.target.shape.key];
     return JSON.stringify([isDirected, isDirected ? ends : ends.sort(), labelOf(link)]);

@@ -1,6 +1,6 @@
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { centerOf, pointBox } from "#src/core/design/geometry/box.ts";
-import { ascending, groupBy } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { indexNeighbors } from "../../import/find-islands.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions, attachFarCaptions } from "./attach-captions.ts";
@@ -104,7 +104,7 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
 function markBlankEnds(visuals: readonly Visual[], wires: readonly Wire[]): void {
   const wholes = new Set(visuals.map(({ pieceOf }) => pieceOf));
   const ends = wires.flatMap(({ source, target }) => [source, target]);
-  for (const [visual, [end, ...others]] of groupBy(ends, wholeAt)) {
+  for (const [visual, [end, ...others]] of Map.groupBy(ends, wholeAt)) {
     if (visual === undefined || !isDrawn(visual, "component") || wholes.has(visual)) continue;
     if (visual.label !== "" || visual.icon !== undefined || visual.children.length > 0) continue;
     const { form, isInvisible, image, artwork } = visual.shape;

@@ -1,5 +1,4 @@
 import { boxAround, centerOf } from "#src/core/design/geometry/box.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import type { Drawing, Shape } from "../drawing/drawing.ts";
 import { describeLosses } from "../drawing/losses.ts";
 import { onLightCanvas, withTranslucentBehind } from "../drawing/on-light-canvas.ts";
@@ -27,7 +26,7 @@ export function readDrawing(page: Page): DrawioDrawing {
   const visible = [...byKey.values()].filter(
     (cell) => cell.record !== undefined || ![cell.key, cell.source, cell.target].some(isHidden),
   );
-  const labelsByLine = groupBy(
+  const labelsByLine = Map.groupBy(
     visible.filter((cell) => cell.label !== "" && (cell.isEdge || isLineLabel(cell, byKey))),
     (cell) => (cell.isEdge ? cell.key : cell.parent),
   );
@@ -35,7 +34,7 @@ export function readDrawing(page: Page): DrawioDrawing {
   const lines = visible.flatMap((cell) => (cell.isEdge ? readLine(cell, labelsOf(cell), { byKey, placements }) : []));
 
   const boundKeys = new Set(lines.flatMap(({ start, end }) => [start.key, end.key]));
-  const cellsByWhole = groupBy(visible, (cell) => placements.get(cell)?.whole);
+  const cellsByWhole = Map.groupBy(visible, (cell) => placements.get(cell)?.whole);
   const shapes = new Map<Cell, Shape>();
   const levels = new Map<string, number>();
   for (const cell of visible) {

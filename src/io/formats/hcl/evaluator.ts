@@ -1,4 +1,4 @@
-import { appendTo, getOrCreate, mapValues } from "#src/core/util/collections.ts";
+import { appendTo, mapValues } from "#src/core/util/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { ReadError } from "#src/io/import/read-error.ts";
 import { callFunction, toCondition } from "./functions.ts";
@@ -200,7 +200,7 @@ export class Evaluator {
     const file = isUnknown(path) ? undefined : this.findFile(toPlainText(path));
     const unreadable = marksOf([path, variables]) + unknown("It needs a file that's invalid or outside the import");
     if (file === undefined || variables === null) return file?.text ?? unreadable;
-    const template = getOrCreate(this.templates, file, (): Expression => {
+    const template = this.templates.getOrInsertComputed(file, (): Expression => {
       this.spend(file.text.length);
       try {
         return parseTemplate(file);

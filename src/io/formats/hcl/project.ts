@@ -1,4 +1,4 @@
-import { ascending, getOrCreate, groupBy, keyBy, sumBy } from "#src/core/util/collections.ts";
+import { ascending, keyBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import {
@@ -78,7 +78,7 @@ export class Project {
   constructor(input: ReadInput) {
     this.input = input;
     this.countLength(input.files);
-    this.sources = groupBy(
+    this.sources = Map.groupBy(
       input.files.filter((file) => !isVariableFile(file)),
       ({ path }) => folderOf(path),
     );
@@ -115,7 +115,7 @@ export class Project {
     const roots = [deployed, uncalled].find(({ length }) => length > 0) ?? folders;
     const variableFiles = this.input.files.filter(isVariableFile).sort(byPath);
     const ownerOf = ({ path }: SourceFile) => folders.findLast((folder) => isInside(path, folder));
-    const byOwner = groupBy(variableFiles, ownerOf);
+    const byOwner = Map.groupBy(variableFiles, ownerOf);
     return roots.flatMap((folder) => {
       const reached = reachableFrom([folder], callsIn);
       const size = sumBy([...reached].flatMap(blocksIn), ({ type, labels: [label = ""] }) =>
@@ -133,7 +133,7 @@ export class Project {
         (text.match(/[\w-]+/g) ?? []).some((word) => this.load(folder).blocks.has(`variable.${word}`));
       const others = own.filter((file) => !base.some(({ path }) => path === file.path) && setsVariable(file));
       const chosen = others.filter(({ isFromFolder }) => isFromFolder !== true);
-      const variants = groupBy(chosen.length > 0 ? chosen : others, (file) =>
+      const variants = Map.groupBy(chosen.length > 0 ? chosen : others, (file) =>
         isAutomatic(file) || baseName(file.path).startsWith("terraform.tfvars")
           ? folderOf(file.path)
           : file.path.replace(/\.tfvars(?:\.json)?$/, ""),
@@ -176,7 +176,7 @@ export class Project {
   }
 
   private load(folder: string): LoadedModule {
-    return getOrCreate(this.modules, folder, () => {
+    return this.modules.getOrInsertComputed(folder, () => {
       this.folders.add(folder);
       const found = this.findSources(folder);
       // A ".tofu" file replaces the ".tf" file with the same name, which sorts before it. Overrides apply in this order.

@@ -1,4 +1,4 @@
-import { getOrCreate, groupBy, keyBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
+import { keyBy, mapValues, sumBy, unique } from "#src/core/util/collections.ts";
 
 /**
  * A string can contain marks, delimited by private-use characters: a reference to a resource, and a gap with the reason
@@ -101,7 +101,7 @@ export function converterFor(values: Value[]): (value: Value) => Value {
   if (/^(?:bool ?|number ?|string)+$/.test(types) && values.some((value) => typeof value === "string"))
     return toNullableText;
   if (!/^(?:list ?|set ?|tuple)+$|^(?:map ?|object)+$/.test(types)) throw new TypeError(types);
-  const columns = groupBy(known.flatMap(entriesOf), ([key]) => key);
+  const columns = Map.groupBy(known.flatMap(entriesOf), ([key]) => key);
   if (known.every((value) => !isCollection(value) && itemsOf(value).length === columns.size)) {
     const converters = mapValues(columns, (entries) => converterFor(entries.map(([, item]) => item)));
     return (value) => mapItems(value, (item, key) => converters.get(key)?.(item) ?? null);
@@ -164,8 +164,7 @@ const sizes = new WeakMap<object, number>();
 /** Estimates the steps to traverse a value. Shared items count each time that they appear. */
 export function sizeOf(value: Value): number {
   if (typeof value !== "object" || value === null) return typeof value === "string" ? 1 + value.length / 16 : 1;
-  return getOrCreate(
-    sizes,
+  return sizes.getOrInsertComputed(
     value,
     () => 1 + sumBy(value instanceof Map ? [...value.keys(), ...value.values()] : value, sizeOf),
   );

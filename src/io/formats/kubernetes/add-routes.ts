@@ -1,6 +1,6 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { definedFields, getOrCreate, maxBy, onlyItem, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, maxBy, onlyItem, sumBy } from "#src/core/util/collections.ts";
 import { indexBy, matchRow, type PatternTable } from "../../import/collections.ts";
 import { privateAccess, publicAccess } from "../../import/evidence.ts";
 import { emptySettings, type Link } from "../workloads/workload.ts";
@@ -93,7 +93,7 @@ export function createRouting(routes: readonly Route[], manifests: Manifests, dn
     const direct = policy && [
       { node: policy.node, destinations: [{ host, namespace, weight: 1, at: policy.node.at }] },
     ];
-    const backends = getOrCreate(resolved, service, () => {
+    const backends = resolved.getOrInsertComputed(service, () => {
       const links = linksOf(matching?.flatMap(({ rules }) => rules) ?? direct ?? []);
       return [...indexBy(links, ({ target }) => [target]).values()].flatMap((same) =>
         same.slice(0, 1).map((link) => ({ ...link, route: service, weight: sumBy(same, ({ weight = 0 }) => weight) })),

@@ -1,5 +1,5 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
-import { getOrCreate, minBy, onlyItem } from "#src/core/util/collections.ts";
+import { minBy, onlyItem } from "#src/core/util/collections.ts";
 import { indexBy } from "../../import/collections.ts";
 import { isActive } from "../workloads/workload.ts";
 import { collect, fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -25,7 +25,7 @@ export function createClusterDns(deployed: readonly Deployed[], manifests: Manif
   const selections = new Map<Resource, readonly Deployed[]>();
 
   function select(service: Resource, followsAlias = true): readonly Deployed[] {
-    return getOrCreate(selections, service, () => {
+    return selections.getOrInsertComputed(service, () => {
       const { node, namespace, name } = service;
       const selector = fieldsAt(collect(node, "spec.selector.matchLabels spec.selector")[0]);
       const candidates =

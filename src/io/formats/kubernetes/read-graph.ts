@@ -1,6 +1,6 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
 import { hasTier } from "#src/analysis/inference/tiers.ts";
-import { appendTo, groupBy, keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { appendTo, keyBy, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { indexBy } from "../../import/collections.ts";
@@ -136,7 +136,7 @@ function routeServices(exposed: readonly Resource[], dns: ClusterDns): readonly 
 function markExposed(deployed: readonly Deployed[], manifests: Manifests, dns: ClusterDns): readonly Resource[] {
   const services = manifests.ofKind("Service");
   const typeOf = ({ node }: Resource) => textAt(node, "spec", "type");
-  const exposed = lookUpAll(groupBy(services, typeOf), ["NodePort", "LoadBalancer"]);
+  const exposed = lookUpAll(Map.groupBy(services, typeOf), ["NodePort", "LoadBalancer"]);
   const selected = new Set(services.flatMap((service) => dns.select(service)));
   for (const workload of deployed) {
     const { resource, template, ports } = workload;

@@ -1,5 +1,5 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
-import { definedFields, excluding, getOrCreate, unique } from "#src/core/util/collections.ts";
+import { definedFields, excluding, unique } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import {
@@ -127,7 +127,7 @@ function readData(resource: Resource | undefined): ReadonlyMap<string, SourceTex
       ([name, { text = "", at }]) => [name, { text: isEncoded ? decodeBase64(text) : text, at, isSecret }] as const,
     );
   const read = () => new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]);
-  return getOrCreate(dataCache, resource, read);
+  return dataCache.getOrInsertComputed(resource, read);
 }
 
 function decodeBase64(text: string): string {

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { parseWhole } from "../workloads/quantities.ts";
 import { fieldsAt, nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -8,7 +7,7 @@ import type { Resource } from "./manifests.ts";
 const marks = new WeakMap<YamlNode, string | null>();
 
 export function markRead(node: OptionalNode): void {
-  if (node !== undefined) getOrCreate(marks, node, () => null);
+  if (node !== undefined) marks.getOrInsertComputed(node, () => null);
 }
 
 export function markUnread(node: OptionalNode, reason: string): void {

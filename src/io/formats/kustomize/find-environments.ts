@@ -1,4 +1,4 @@
-import { excluding, getOrCreate, groupBy, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
+import { excluding, idsOf, maxOf, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { indexBy } from "#src/io/import/collections.ts";
@@ -63,7 +63,7 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
   for (const file of roots.keys()) {
     const members = listedIn(file, "resources bases components");
     included.set(file, members);
-    for (const base of members.filter(isKustomization)) getOrCreate(roots, base, () => rootOf(base));
+    for (const base of members.filter(isKustomization)) roots.getOrInsertComputed(base, () => rootOf(base));
   }
   const fileKeys = "resources bases components patches patchesStrategicMerge transformers generators";
   const listed = new Set([...roots.keys()].flatMap((file) => listedIn(file, fileKeys)));
@@ -86,7 +86,7 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
   const units = (tops.length > 0 ? tops : given.slice(0, 1)).map((file): Unit => {
     const reached = reachableFrom([file], (member) => included.get(member));
     const definitions = [...reached].flatMap((member) =>
-      roots.has(member) ? [] : getOrCreate(scans, member, () => scanDefinitions(member)),
+      roots.has(member) ? [] : scans.getOrInsertComputed(member, () => scanDefinitions(member)),
     );
     return { file, isOverlay: roots.has(file), path: roots.has(file) ? folderOf(file.path) : file.path, definitions };
   });
@@ -105,7 +105,7 @@ function findRivals(units: readonly Unit[]): ReadonlyMap<Unit, ReadonlySet<Unit>
       const isSameWorkload =
         a.isWorkload && b.isWorkload && (!a.namespace || !b.namespace || a.namespace === b.namespace);
       if (a.unit !== b.unit && (isSameWorkload || (a.word && b.word && a.word !== b.word)))
-        getOrCreate(rivals, a.unit, () => new Set()).add(b.unit);
+        rivals.getOrInsertComputed(a.unit, () => new Set()).add(b.unit);
     }
   return rivals;
 }
@@ -141,7 +141,7 @@ export function findEnvironments(input: ReadInput): {
   const rivals = findRivals(found);
   const rivalsOf = (unit: Unit): readonly Unit[] => [...(rivals.get(unit) ?? [])];
   const scopes = unique(found.flatMap((unit) => findScope(unit, rivalsOf(unit)))).sort();
-  const byScope = groupBy(found, ({ path }) => scopes.findLast((scope) => isInside(path, scope)));
+  const byScope = Map.groupBy(found, ({ path }) => scopes.findLast((scope) => isInside(path, scope)));
   const groups: { label: string; scope: string; members: Unit[] }[] = [];
   for (const scope of scopes) {
     const [label, members] = [labelOf(scope), byScope.get(scope) ?? []];

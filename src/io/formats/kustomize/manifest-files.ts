@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import { folderOf, isAbove, isRelativePath, joinPath } from "#src/io/import/paths.ts";
 import { ReadError } from "#src/io/import/read-error.ts";
@@ -39,7 +38,7 @@ export class ManifestFiles {
   }
 
   parse(file: SourceFile): readonly YamlNode[] {
-    return getOrCreate(this.#parsed, file, () =>
+    return this.#parsed.getOrInsertComputed(file, () =>
       parseYaml({ path: file.path, text: relevantDocuments(file.text).join("") }, this.budget).flatMap(unwrapLists),
     );
   }

@@ -1,5 +1,5 @@
 import { tierOf } from "#src/analysis/inference/orient-lines.ts";
-import { groupBy, lookUpAll } from "#src/core/util/collections.ts";
+import { lookUpAll } from "#src/core/util/collections.ts";
 import { findIslands, type Tie } from "../../import/find-islands.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
@@ -86,8 +86,8 @@ function declare(
 
 /** Connects each caller at a junction to each callee. */
 function connectEndpoints(chart: Chart, ends: readonly Endpoint[]): void {
-  const { from = [], to = [], either = [] } = Object.fromEntries(groupBy(ends, ({ direction }) => direction));
-  const ranks = groupBy(either, ({ key, at }) => rankOf(chart.component(key, at)));
+  const { from = [], to = [], either = [] } = Object.fromEntries(Map.groupBy(ends, ({ direction }) => direction));
+  const ranks = Map.groupBy(either, ({ key, at }) => rankOf(chart.component(key, at)));
   const leaders = (ranks.size > 1 && ranks.get(Math.min(...ranks.keys()))) || either.slice(0, 1);
   const callers = new Set(from.length > 0 ? from : to.length > 0 ? either : leaders);
   const callees = [...to, ...either].filter((end) => !callers.has(end));

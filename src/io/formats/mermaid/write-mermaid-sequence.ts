@@ -8,7 +8,6 @@ import {
   type SequenceCall,
   type SequenceItem,
 } from "#src/core/results/journey-sequence.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { exportComment, omissionNotes } from "./export-marks.ts";
 
@@ -27,7 +26,7 @@ export function writeMermaidSequence(
   const design = designWithRow(stored, sequence.journey);
   const { operation = "read" } = design.journeys.get(sequence.journey) ?? {};
   const ids = new Map([[sequence.source, "n0"]]);
-  const idOf = (node: string): string => getOrCreate(ids, node, () => `n${ids.size}`);
+  const idOf = (node: string): string => ids.getOrInsertComputed(node, () => `n${ids.size}`);
 
   function writeItems(items: readonly SequenceItem[], parent: SequenceCall | null): readonly string[] {
     return items.flatMap((item) => {

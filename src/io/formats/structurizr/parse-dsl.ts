@@ -1,4 +1,4 @@
-import { getOrCreate, joinNonEmpty } from "#src/core/util/collections.ts";
+import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { addWarning, type SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
@@ -246,7 +246,7 @@ export function parseWorkspaceDsl(main: SourceFile, findFile: ReadInput["findFil
       const path = scope.prefix + (id ?? `#${prefixes.size}`);
       prefixes.set(added, `${path}.`);
       identifiers.set(path, added);
-      if (id !== undefined) getOrCreate(flatIdentifiers, id, () => added);
+      if (id !== undefined) flatIdentifiers.getOrInsertComputed(id, () => added);
       return enter(added);
     }
     switch (keyword) {

@@ -1,4 +1,3 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import { Chart, setPlainShape } from "../chart/chart.ts";
 import { addNode, describeElement, describeRelationship, sizesOf } from "./describe-elements.ts";
 import { type Element, lineage, type Relationship, type Workspace } from "./workspace.ts";
@@ -70,7 +69,7 @@ export function drawStaticView(
   );
   const neighbors = new Set(relationships.flatMap(({ source, target }) => [...lineage(source), ...lineage(target)]));
   const deployed = workspace.elements.filter((element) => element.environment === environment);
-  const instances = groupBy(deployed, (element) => element.instanceOf);
+  const instances = Map.groupBy(deployed, (element) => element.instanceOf);
   const unrelated = new Set(
     workspace.elements.filter(
       (element) => element.type === "system" && element.children.length === 0 && !neighbors.has(element),

@@ -1,5 +1,5 @@
 import { roleOf } from "#src/analysis/inference/sketch.ts";
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { ReadError } from "../../import/read-error.ts";
 import { callPath } from "./find-references.ts";
 import { addFirewallLinks, type FirewallRule } from "./firewall-rules.ts";
@@ -141,7 +141,7 @@ function selectLinks(links: readonly Link[]): readonly Link[] {
   const balanced = new Set(links.flatMap(({ source, target }) => (source.tier === tiers.balancer ? target : [])));
   for (const link of links.toSorted(ascending(strengthOrder))) {
     const { source, target, evidence } = link;
-    if (getOrCreate(kept, linkKey(source.address, target.address), () => link) !== link) continue;
+    if (kept.getOrInsertComputed(linkKey(source.address, target.address), () => link) !== link) continue;
     const opposite = kept.get(linkKey(target.address, source.address));
     const isStoreLookup = evidence === "variables" && target.tier === tiers.data && roleOf(target.kind) !== "broker";
     // A consumer also has its queue's URL and permissions, and a service often has its own public URL.

@@ -1,5 +1,5 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { groupBy, keyBy, lookUpAll, mapValues, maxOf, minBy, onlyItem, unique } from "#src/core/util/collections.ts";
+import { keyBy, lookUpAll, mapValues, maxOf, minBy, onlyItem, unique } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { indexBy } from "#src/io/import/collections.ts";
 import { baseName } from "#src/io/import/paths.ts";
@@ -26,7 +26,7 @@ type Index = ReadonlyMap<string, readonly Resource[]>;
 
 /** Adds the dependencies that no attribute explains, and removes repeated references. */
 export function addDependencies(resources: readonly Resource[]): void {
-  const blocks = groupBy(resources, ({ address }) => withoutIndexes(address));
+  const blocks = Map.groupBy(resources, ({ address }) => withoutIndexes(address));
   const dependencies = mapValues(blocks, ([first]) =>
     first?.dependsOn.map((address) => {
       // Older versions of Terraform write addresses relative to the module.

@@ -1,5 +1,5 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
-import { appendTo, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { appendTo, lookUpAll, unique } from "#src/core/util/collections.ts";
 import type { PatternTable } from "#src/io/import/collections.ts";
 import { matchRow } from "#src/io/import/collections.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
@@ -130,12 +130,12 @@ function readDeclarations(via: Resource): readonly Declaration[] {
 }
 
 function readInlineRules(group: Resource): readonly Declaration[] {
-  const references = groupBy(
+  const references = Map.groupBy(
     group.references.filter(({ target }) => groupType.test(target.type)),
     ({ block }) => block,
   );
   const rules = group.attributes.filter(({ path }) => /^(?:in|e)gress\./.test(path));
-  return [...groupBy(rules, ({ block }) => block)].map(([block, attributes]) => {
+  return [...Map.groupBy(rules, ({ block }) => block)].map(([block, attributes]) => {
     const direction = block.replace(/\..*/, "");
     // A plan lists the references of all rules together, so they belong to the rules that name no address range.
     const hasRange = valuesAt(attributes, /cidr_blocks$|prefix_list_ids$/).length > 0;

@@ -1,4 +1,4 @@
-import { appendTo, ascending, getOrCreate, onlyItem } from "#src/core/util/collections.ts";
+import { appendTo, ascending, onlyItem } from "#src/core/util/collections.ts";
 import { callPath } from "./find-references.ts";
 import { type Component, ofType, ownersOf, type Reference, type Resource } from "./resource.ts";
 
@@ -48,7 +48,7 @@ export function foldResources(resources: readonly Resource[]): readonly Componen
   for (const resource of resources.toSorted(ascending(depthOf))) {
     const { kind, foldsInto = /^/, tier, depth, modulePrefix } = resource;
     if (tier === undefined) continue;
-    const peers = getOrCreate(byModule, modulePrefix + tier, () => []);
+    const peers = byModule.getOrInsertComputed(modulePrefix + tier, () => []);
     // A plan omits references through local values. In a module with one component, the rest can only serve it.
     const users =
       byAttribute.get(resource) ??

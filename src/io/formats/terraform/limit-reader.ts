@@ -1,4 +1,3 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
 import type { PatternTable } from "#src/io/import/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
@@ -119,12 +118,16 @@ export const attributesOf = memoize((resource: Resource): ReadonlyMap<string, re
     ? /^(?:name|value)$/
     : /^(?:setting|parameter|settings\.database_flags)\./;
   const pairs = attributes.filter(({ path }) => pairPath.test(path));
-  const options = [...groupBy(pairs, ({ path, block }) => path.includes(".") && block).values()].flatMap((block) => {
-    const [names = [], values = []] = ["name", "value"].map((key) => block.filter(({ path }) => path.endsWith(key)));
-    const isHidden = block.some(({ value, isSensitive }) => isSensitive || value.includes(":application:environment"));
-    if (isHidden || names.length !== values.length) return [];
-    return values.map((value, index) => ({ ...value, path: names[index]?.value ?? "" }));
-  });
+  const options = [...Map.groupBy(pairs, ({ path, block }) => path.includes(".") && block).values()].flatMap(
+    (block) => {
+      const [names = [], values = []] = ["name", "value"].map((key) => block.filter(({ path }) => path.endsWith(key)));
+      const isHidden = block.some(
+        ({ value, isSensitive }) => isSensitive || value.includes(":application:environment"),
+      );
+      if (isHidden || names.length !== values.length) return [];
+      return values.map((value, index) => ({ ...value, path: names[index]?.value ?? "" }));
+    },
+  );
   const embedded = attributes.flatMap((text) =>
     /^(?:container_definitions|redrive_policy)$/.test(text.path)
       ? [...text.value.matchAll(/"(cpu|memory|maxReceiveCount)" ?: *"?(\d+)/g)].map(([, key, value = ""]) => ({
@@ -134,5 +137,5 @@ export const attributesOf = memoize((resource: Resource): ReadonlyMap<string, re
         }))
       : [],
   );
-  return groupBy([...attributes, ...options, ...embedded], ({ path }) => path);
+  return Map.groupBy([...attributes, ...options, ...embedded], ({ path }) => path);
 });

@@ -1,4 +1,4 @@
-import { groupBy, joinNonEmpty, onlyItem } from "#src/core/util/collections.ts";
+import { joinNonEmpty, onlyItem } from "#src/core/util/collections.ts";
 import { moduleOf, type Resource, textOf, withoutIndexes } from "./resource.ts";
 
 /** Resource names that modules use for their only resource of a type. */
@@ -17,10 +17,10 @@ const cloudNamePaths = `name function_name identifier cluster_identifier replica
 export function nameResources(resources: readonly Resource[]): void {
   const taken = new Set([""]);
   const unnamed = new Map<Resource, string[]>();
-  for (const instances of groupBy(resources, ({ address }) => withoutIndexes(address)).values())
+  for (const instances of Map.groupBy(resources, ({ address }) => withoutIndexes(address)).values())
     for (const resource of instances) unnamed.set(resource, candidatesOf(resource, instances.length === 1));
   while (unnamed.size > 0)
-    for (const [name, rivals] of groupBy(unnamed.keys(), (resource) => unnamed.get(resource)?.shift())) {
+    for (const [name, rivals] of Map.groupBy(unnamed.keys(), (resource) => unnamed.get(resource)?.shift())) {
       // All resources run out of candidates in the same round.
       if (name === undefined) return;
       const resource = onlyItem(rivals);

@@ -1,5 +1,5 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
-import { appendTo, getOrCreate, groupBy, isObject, keyBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, isObject, keyBy, unique } from "#src/core/util/collections.ts";
 import { asList, asRecords, asString, asText, fieldAt, type JsonRecord } from "#src/io/import/json-source.ts";
 import { flatten, pathsOf } from "./read-resources.ts";
 import { moduleOf, providerRegion, type Resource } from "./resource.ts";
@@ -32,8 +32,8 @@ function createScope(call: unknown, index: string, caller?: Scope): Scope {
 }
 
 function enterModule(caller: Scope, name: string, index = ""): Scope {
-  const instances = getOrCreate(caller.modules, name, () => new Map());
-  return getOrCreate(instances, index, () =>
+  const instances = caller.modules.getOrInsertComputed(name, () => new Map());
+  return instances.getOrInsertComputed(index, () =>
     createScope(fieldAt(caller.call, "module", "module_calls", name), index, caller),
   );
 }
@@ -52,7 +52,7 @@ export function readConfiguration(plan: JsonRecord, resources: readonly Resource
     appendTo(scope.instances, address, resource);
     return { resource, scope, address };
   });
-  for (const [blocks, members] of groupBy(placed, ({ scope }) => fieldAt(scope.call, "module", "resources"))) {
+  for (const [blocks, members] of Map.groupBy(placed, ({ scope }) => fieldAt(scope.call, "module", "resources"))) {
     const byAddress = keyBy(asRecords(blocks), ({ address }) => address);
     for (const { resource, scope, address } of members) {
       const block = byAddress.get(address) ?? {};
@@ -98,7 +98,7 @@ function resolve(
   const indexed = new Set(all.map((text) => /^[^[]*(?=\[)/.exec(text)?.[0]));
   const targets = all.flatMap((text) => {
     if (indexed.has(text) || hops > maxModuleHops) return [];
-    const found = getOrCreate(scope.resolved, text, () => {
+    const found = scope.resolved.getOrInsertComputed(text, () => {
       // The empty entry ends a cycle of variables and outputs.
       scope.resolved.set(text, []);
       return findTargets(text, scope, hops + 1).slice(0, maxTargets);

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import { firstLineOf } from "#src/io/import/graph-reader.ts";
 import type { KeyMove } from "#src/io/import/imported-graph.ts";
@@ -19,7 +18,7 @@ export const readGraph: GraphReader = ({ files }) =>
       const documents = parseJsonDocuments(file);
       if (!documents.ok) throw new ReadError(documents.problem.message, documents.problem.at);
       const root = asRecord(documents.value[0]);
-      for (const resource of readResources(file, root)) getOrCreate(byAddress, resource.address, () => resource);
+      for (const resource of readResources(file, root)) byAddress.getOrInsertComputed(resource.address, () => resource);
       for (const { previous_address: from, address: to } of asRecords(root["resource_changes"]))
         if (typeof from === "string" && typeof to === "string") moves.push({ from, to });
       return root;

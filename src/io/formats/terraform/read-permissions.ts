@@ -1,4 +1,3 @@
-import { groupBy } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { isIncidental, isPermission } from "./fold-resources.ts";
 import { flatten } from "./read-resources.ts";
@@ -8,7 +7,7 @@ import { type Link, ofType, type Resource, valuesOf } from "./resource.ts";
 export function allowedActions({ attributes }: Resource): readonly string[] {
   const policies = attributes.filter(({ path }) => /^(?:inline_policy\.)?policy$/.test(path));
   return [attributes, ...policies.map(({ value }) => flatten(parseJsonOrNull(value)))]
-    .flatMap((document) => [...groupBy(document, ({ key }) => /^statement\.\d*/i.exec(key)?.[0]).values()])
+    .flatMap((document) => [...Map.groupBy(document, ({ key }) => /^statement\.\d*/i.exec(key)?.[0]).values()])
     .filter((statement) => !statement.some(({ value }) => value === "Deny"))
     .flatMap((statement) => statement.filter(({ path }) => /^statement\.(?:not_?)?actions?$/i.test(path)))
     .map(({ path, value }) => (/not/i.test(path) ? "*" : value.toLowerCase()));

@@ -1,5 +1,5 @@
 import type { Settings } from "#src/core/design/document.ts";
-import { definedFields, groupBy, maxBy, nonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, maxBy, nonEmpty, sumBy, unique } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -73,7 +73,7 @@ function findSplits(read: LimitReader): readonly Split[] {
       ? valuesOf([backend], "name type").join()
       : ofType(targetsAt(backend, /^/), /_(?:origin_group|pool_v2)$/)[0];
   // A backend with a later rank is a standby.
-  const ranked = [...groupBy(records, routeOf).values()].map((route) =>
+  const ranked = [...Map.groupBy(records, routeOf).values()].map((route) =>
     route.map((each) => (route.some(({ rank }) => rank < each.rank) ? { ...each, weight: 0 } : each)),
   );
   const lists = read.resources.flatMap((resource) =>

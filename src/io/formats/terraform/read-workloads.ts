@@ -1,4 +1,4 @@
-import { definedFields, groupBy, lookUpAll } from "#src/core/util/collections.ts";
+import { definedFields, lookUpAll } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { indexBy } from "#src/io/import/collections.ts";
 import { type Access, isPublic } from "#src/io/import/evidence.ts";
@@ -74,7 +74,9 @@ function readContainers({ resources }: Component, base: Workload): Workload {
       each.path === "container_definitions" ? flatten({ container: parseJsonOrNull(each.value) }) : each,
     );
   const byPrefix = (pattern: RegExp) =>
-    [...groupBy(attributes, ({ key }) => pattern.exec(key)?.[0])].flatMap(([prefix, list]) => (prefix ? [list] : []));
+    [...Map.groupBy(attributes, ({ key }) => pattern.exec(key)?.[0])].flatMap(([prefix, list]) =>
+      prefix ? [list] : [],
+    );
   const hasUnknowns = resources.some(({ unresolved }) => unresolved?.some(({ path }) => callPath.test(path)));
   const variables = byPrefix(/^.*\b(?:env|\w*environment(?:_variables)?|secrets|app_settings)\.[^.]+/).map((list) => {
     const [[name], [{ path = "", value = "" } = {}]] = [valuesAt(list, /\.name$/), list];

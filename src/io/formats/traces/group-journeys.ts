@@ -1,5 +1,5 @@
 import { roleOf } from "#src/analysis/inference/sketch.ts";
-import { descending, getOrCreate, groupBy, sum, sumBy } from "#src/core/util/collections.ts";
+import { descending, sum, sumBy } from "#src/core/util/collections.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { explicitOperation, isGeneric, isPost, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
@@ -29,7 +29,7 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     const isInbound = span.kind === "server" || span.kind === "consumer" || span.kind === null;
     const name = nameOf(request);
     const key = `${root.key} ${isInbound ? "receives" : "starts"} ${name}`;
-    const group = getOrCreate(groups, key, () => ({ key, name, root, isInbound, requests: [] }));
+    const group = groups.getOrInsertComputed(key, () => ({ key, name, root, isInbound, requests: [] }));
     group.requests.push(request);
   }
   const journeys = new Map<string, TracedJourney>();
@@ -42,7 +42,7 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     if (merged === undefined) journeys.set(key, { ...group, key, operation, ...(index >= maxJourneys && { name }) });
     else for (const request of group.requests) merged.requests.push(request);
   }
-  const byName = groupBy(journeys.values(), ({ name }) => name);
+  const byName = Map.groupBy(journeys.values(), ({ name }) => name);
   return [...journeys.values()].map((journey) =>
     byName.get(journey.name)?.length === 1 ? journey : { ...journey, name: `${journey.name} (${journey.root.name})` },
   );

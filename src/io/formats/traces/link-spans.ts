@@ -1,4 +1,4 @@
-import { ascending, getOrCreate, groupBy, lookUpAll } from "#src/core/util/collections.ts";
+import { ascending, lookUpAll } from "#src/core/util/collections.ts";
 import { messagingStepOf } from "./operations.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 
@@ -39,7 +39,7 @@ function deduplicate(spans: readonly Span[]): { nodes: SpanNode[]; byId: Readonl
   const unique = new Map<string, SpanNode>();
   for (const span of spans) {
     const key = span.kind === "server" ? `${span.id} server` : span.id;
-    getOrCreate(unique, key, () => ({ span, parent: null, children: [] }));
+    unique.getOrInsertComputed(key, () => ({ span, parent: null, children: [] }));
   }
   const byId = new Map<string, SpanNode>();
   for (const node of unique.values()) {
@@ -66,7 +66,7 @@ function adoptOrphans(nodes: readonly SpanNode[]): void {
   if (orphans.length === 0) return;
   const keyOf = ({ traceId, service }: Span): string => `${traceId} ${service}`;
   const hosts = nodes.filter(({ span }) => isEntry(span) || span.parentId === null);
-  const entries = groupBy(hosts, ({ span }) => keyOf(span));
+  const entries = Map.groupBy(hosts, ({ span }) => keyOf(span));
   for (const orphan of orphans) {
     const { startMs } = orphan.span;
     const candidates = entries.get(keyOf(orphan.span))?.slice(0, maxAdoptionCandidates);

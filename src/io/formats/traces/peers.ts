@@ -1,7 +1,7 @@
 import { productsIn } from "#src/analysis/inference/names/parse-name.ts";
 import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { urlOf } from "./operations.ts";
 import { attributeOf, type Span } from "./span.ts";
 
@@ -88,10 +88,10 @@ export function findDatabaseServers(spans: readonly Span[]): ReadonlyMap<Span, P
     return { span, peer, port, key: `${peer.name} ${machine || `/${peer.namespace}`}` };
   });
   const servers = new Map<Span, Peer>();
-  for (const onHost of groupBy(calls, ({ key }) => key).values()) {
+  for (const onHost of Map.groupBy(calls, ({ key }) => key).values()) {
     // A span can omit the default port. The lowest port is assumed to be that one.
     const [lowest] = unique(onHost.flatMap(({ port }) => Number(port) || [])).sort((a, b) => a - b);
-    for (const [port, same] of groupBy(onHost, (call) => Number(call.port) || lowest)) {
+    for (const [port, same] of Map.groupBy(onHost, (call) => Number(call.port) || lowest)) {
       const names = unique(same.flatMap(({ peer }) => peer.namespace || [])).sort();
       for (const { span, peer } of same) {
         const host = peer.host === "" || port === lowest ? peer.host : `${peer.host}:${port}`;

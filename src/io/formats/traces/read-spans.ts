@@ -1,5 +1,4 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { matchRow } from "#src/io/import/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
@@ -63,7 +62,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
     if (id === undefined || startMs === undefined) continue;
     const traceId = normalizeId(span["traceID"] ?? trace["traceID"]);
     const emitter = asRecord(span["process"] ?? asRecord(trace["processes"])[asString(span["processID"])]);
-    const resource = getOrCreate(resources, emitter, () => readAttributes(emitter["tags"]));
+    const resource = resources.getOrInsertComputed(emitter, () => readAttributes(emitter["tags"]));
     const attributes = readAttributes(span["tags"]);
     const references = asRecords(span["references"]).map((reference) => ({
       id: spanKey(normalizeId(reference["traceID"]) || traceId, reference["spanID"]),

@@ -1,4 +1,4 @@
-import { addTo, appendTo, ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo, appendTo, ascending } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import type { TracedJourney } from "./group-journeys.ts";
@@ -57,7 +57,7 @@ const maxComparedTargets = 30;
 export function tallyVisits(journeys: readonly TracedJourney[]): ReadonlyMap<TracedComponent, ComponentTally> {
   const tallies = new Map<TracedComponent, ComponentTally>();
   const tallyOf = (component: TracedComponent): ComponentTally =>
-    getOrCreate(tallies, component, () => ({
+    tallies.getOrInsertComputed(component, () => ({
       component,
       entries: [],
       samples: 0,
@@ -96,12 +96,15 @@ function tallyCalls(
   const callsByConnection = new Map<ConnectionTally, Call[]>();
   for (const call of visit.calls.toSorted(ascending(({ startMs }) => startMs))) {
     const { component, span } = call.target;
-    const connection = getOrCreate(outgoing, component, () => createConnection(tallyOf(component), span.at));
+    const connection = outgoing.getOrInsertComputed(component, () => createConnection(tallyOf(component), span.at));
     appendTo(callsByConnection, connection, call);
   }
   recordOrder([...callsByConnection]);
   for (const [connection, calls] of callsByConnection) {
-    const share = getOrCreate(connection.byJourney, journey, () => ({ calls: 0, times: addTimes(connection.target) }));
+    const share = connection.byJourney.getOrInsertComputed(journey, () => ({
+      calls: 0,
+      times: addTimes(connection.target),
+    }));
     share.calls += calls.length * visit.weight;
     connection.calls += calls.length * visit.weight;
     const lastSuccess = calls.findLastIndex(({ isError }) => !isError);

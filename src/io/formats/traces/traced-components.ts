@@ -1,6 +1,6 @@
 import { recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { roleOf } from "#src/analysis/inference/sketch.ts";
-import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { findKindGuess } from "#src/io/import/resolve-kind.ts";
 import type { SpanNode } from "./link-spans.ts";
@@ -30,7 +30,7 @@ export class TracedComponents {
       this.serviceNames.set(span.service.toLowerCase(), span.service);
       const database = this.servers.get(span);
       if (database !== undefined && deploymentOf(database) !== "") {
-        getOrCreate(this.deployments, database.name, () => new Map()).set(deploymentOf(database), database);
+        this.deployments.getOrInsertComputed(database.name, () => new Map()).set(deploymentOf(database), database);
         this.deploymentByCaller.set(`${span.service} ${database.name}`, database);
       }
       if (span.kind !== "server" || parent?.span.kind !== "client") continue;
@@ -66,7 +66,7 @@ export class TracedComponents {
   }
 
   private intern(component: TracedComponent): TracedComponent {
-    return getOrCreate(this.byKey, component.key, () => component);
+    return this.byKey.getOrInsertComputed(component.key, () => component);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { ascending, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, sumBy, unique } from "#src/core/util/collections.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import { groupParallel, roundMeasurement } from "./measured-settings.ts";
 import { operationName, verbOf } from "./operations.ts";
@@ -19,7 +19,7 @@ export const connectionKey = (source: string, target: string): string => `${sour
 
 /** Returns each caller's calls in their usual order for this journey. It uses component and connection keys as IDs. */
 export function tracedRoute(journey: TracedJourney): Route {
-  return [...groupBy(journey.requests.flat(), ({ component }) => component.key)].flatMap(([caller, visits]) => {
+  return [...Map.groupBy(journey.requests.flat(), ({ component }) => component.key)].flatMap(([caller, visits]) => {
     const calls = groupParallel(stepsOf(visits)).flatMap((group, order) =>
       group.map(({ first: { target, operation }, label, uses }): RouteCall => {
         const count = roundMeasurement(
@@ -40,22 +40,22 @@ export function tracedRoute(journey: TracedJourney): Route {
 
 function stepsOf(visits: readonly Visit[]): readonly Step[] {
   const stepOf = new Map<Call, Step>();
-  for (const calls of groupBy(
+  for (const calls of Map.groupBy(
     visits.flatMap((visit) => visit.calls),
     ({ target }) => target.component,
   ).values()) {
-    const byLabel = groupBy(calls, labelOf);
+    const byLabel = Map.groupBy(calls, labelOf);
     for (const [label, same] of byLabel.size > maxLabelsPerTarget ? new Map([["", calls]]) : byLabel) {
       const steps = new Map<Call["operation"], Step>();
       for (const call of same)
         stepOf.set(
           call,
-          getOrCreate(steps, call.operation, () => ({ first: call, label, uses: [], parallelVotes: new Map() })),
+          steps.getOrInsertComputed(call.operation, () => ({ first: call, label, uses: [], parallelVotes: new Map() })),
         );
     }
   }
   for (const { calls } of visits) {
-    const used = groupBy(calls.toSorted(ascending(({ startMs }) => startMs)), (call) => stepOf.get(call));
+    const used = Map.groupBy(calls.toSorted(ascending(({ startMs }) => startMs)), (call) => stepOf.get(call));
     recordOrder([...used].flatMap(([step, own]) => (step === undefined ? [] : [[step, own] as const])));
   }
   return unique(stepOf.values());

@@ -3,7 +3,7 @@ import { subjectOf } from "#src/analysis/inference/find-missing-calls.ts";
 import { hasTier, isApplication, isBackingService, tierOfKind } from "#src/analysis/inference/tiers.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields, getOrCreate, onlyItem } from "#src/core/util/collections.ts";
+import { definedFields, onlyItem } from "#src/core/util/collections.ts";
 import { indexBy } from "#src/io/import/collections.ts";
 import { publicUrlNames } from "#src/io/import/evidence.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
@@ -66,7 +66,7 @@ export function findExternals(workloads: readonly Workload[], unresolved: readon
     const key = `external.${name}`;
     // One more than the limit is enough for the import to be refused.
     if (externals.size > limits.nodes) return;
-    const external = getOrCreate(externals, key, () => {
+    const external = externals.getOrInsertComputed(key, () => {
       const { kind } = resolveKind({ key, name, hints, fallbackKind: "service" });
       return {
         ...emptySettings(),

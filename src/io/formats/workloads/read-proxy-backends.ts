@@ -1,4 +1,4 @@
-import { groupBy, mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
+import { mapValues, maxOf, sumBy } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import { catchReadError } from "../../import/read-error.ts";
 import { parseYaml } from "./parse-yaml.ts";
@@ -18,7 +18,7 @@ export const proxyTimeoutKeys = /^(?:(?:proxy|fastcgi|uwsgi|grpc)_read_timeout|t
 
 /** Reads the targets of NGINX or HAProxy, with their pools, weights, and timeouts. */
 export function readProxyBackends(options: WorkloadOptions, resolve: HostResolver): Backend[] {
-  const children = groupBy(options.find(/^weight$|timeout/), ({ parent }) =>
+  const children = Map.groupBy(options.find(/^weight$|timeout/), ({ parent }) =>
     parent?.key === "default_server" ? parent.parent : parent,
   );
   const outermost = [...options.all.filter(({ key }) => key === "defaults" || key === "http").slice(0, 5), undefined];
@@ -26,7 +26,7 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
     option === undefined || depth > 10
       ? outermost.flatMap((block) => children.get(block)?.slice(0, 20) ?? [])
       : [...(children.get(option)?.slice(0, 20) ?? []), ...inheritedBy(option.parent, depth + 1)];
-  const passes = groupBy(options.find(/^(?:proxy|fastcgi|uwsgi|grpc)_pass$/), ({ text }) =>
+  const passes = Map.groupBy(options.find(/^(?:proxy|fastcgi|uwsgi|grpc)_pass$/), ({ text }) =>
     text.replace(/^\w+:\/\/|[/$].*/g, ""),
   );
   // One connection carries every route to a target, so the longest timeout applies.

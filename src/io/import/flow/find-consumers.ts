@@ -3,7 +3,7 @@ import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { mentionsRedis } from "#src/analysis/inference/names/product-families.ts";
 import { isConsumerKind } from "#src/analysis/inference/sketch.ts";
 import { hasTier, isApplication } from "#src/analysis/inference/tiers.ts";
-import { groupBy, nonEmpty, onlyItem } from "#src/core/util/collections.ts";
+import { nonEmpty, onlyItem } from "#src/core/util/collections.ts";
 import { isPublic } from "../evidence.ts";
 import {
   callersOf,
@@ -134,7 +134,7 @@ function settleConsumers({ name, kind, tier, incoming }: FlowNode): void {
       connection.consumerEvidence = `Nothing else consumes from ${name}, and ${source.name} is the likeliest to`;
   }
   // Many consumers with one image read different topics, so they don't each get every message.
-  for (const [image, group] of groupBy(kind === "stream" ? consumers : [], ({ source }) =>
+  for (const [image, group] of Map.groupBy(kind === "stream" ? consumers : [], ({ source }) =>
     source.component.hints?.join(),
   ))
     for (const { connection } of image && group.length > maxGeneralWorkers ? group : []) {

@@ -3,7 +3,7 @@ import { toTermText } from "#src/analysis/inference/names/control-tools.ts";
 import { isBackingKind } from "#src/analysis/inference/sketch.ts";
 import { hasTier, isApplication, isBackingService } from "#src/analysis/inference/tiers.ts";
 import { baseName, tokenize } from "#src/core/component-api/names/tokens.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { kindOf } from "../weigh-clues.ts";
 import { namesBackingProduct } from "./find-support-roles.ts";
@@ -34,7 +34,7 @@ const maxMembers = 20;
 /** Guesses the types that no label or icon gives from each component's frame and neighbors, and names unlabeled shapes. */
 export function guessMissingTypes({ active, nodes, calls }: FlowGraph): void {
   const [findCallers, findTargets] = indexCalls(calls.filter(isActiveCall));
-  const members = groupBy(active, ({ component }) => component.parent);
+  const members = Map.groupBy(active, ({ component }) => component.parent);
   const expand = (node: FlowNode) => members.get(node.component.key)?.slice(0, maxMembers) ?? node;
   const hasStore = active.some(({ tier }) => tier === "store");
   const guess = (node: FlowNode): readonly [kind?: string, reason?: string] => {

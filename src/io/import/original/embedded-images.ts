@@ -1,7 +1,7 @@
 import { type DesignImage, readImageHeader } from "#src/core/design/image-header.ts";
 import { checkImageLimits, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { ascending, groupBy, maxOf } from "#src/core/util/collections.ts";
+import { ascending, maxOf } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { ImportedGraph } from "../imported-graph.ts";
 
@@ -45,7 +45,7 @@ export function findImagesToRedraw({ components, decorations = [] }: ImportedGra
     ...components.flatMap(({ appearance }) => appearance ?? []),
     ...decorations.flatMap((each) => (each.type === "image" ? each : [])),
   ];
-  const usesByImage = [...groupBy(items, ({ image }) => image)];
+  const usesByImage = [...Map.groupBy(items, ({ image }) => image)];
   const storable = usesByImage.flatMap(([data]) => toDesignImage(data ?? "") ?? []);
   const kept = keepWithinLimit(storable, usesByImage.filter(([data]) => data !== undefined).length);
   const storedData = new Set(kept.map(({ data }) => data));

@@ -3,7 +3,7 @@ import { recordName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { type ItemRef, withoutItems } from "#src/core/design/removed/removed-items.ts";
 import { replaceIds } from "#src/core/design/removed/replace-ids.ts";
-import { groupBy, mapValues } from "#src/core/util/collections.ts";
+import { mapValues } from "#src/core/util/collections.ts";
 import { diagramFacts } from "../../text-syntax/declarations/plan-declarations.ts";
 
 type MatchedItem = DesignNode | DesignEdge | Journey;
@@ -50,7 +50,7 @@ export function matchTyped(current: Design, earlier: Design, typed: Design): Des
     // A new item's ID depends on how it was added.
     const keyOf = (item: MatchedItem): string =>
       table === "journeys" || current[table].has(item.id) ? item.id : identityOf(item);
-    const unmatched = groupBy<MatchedItem, string>(typed[table].values(), keyOf);
+    const unmatched = Map.groupBy<string, MatchedItem>(typed[table].values(), keyOf);
     const newIds = new Map<string, string>();
     const missing: ItemRef[] = [];
     for (const item of design[table].values()) {

@@ -1,7 +1,6 @@
 import { applyProposal } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
-import { groupBy } from "#src/core/util/collections.ts";
 import { blankOut } from "../../text-syntax/proposals/find-blocks.ts";
 import { parseBlock } from "../../text-syntax/proposals/parse-block.ts";
 import { bindReading, storedIdOf } from "../bind-reading.ts";
@@ -56,7 +55,7 @@ export function moveComments(proposal: Proposal, typed: Block, written: Block): 
     const statement = index === 0 ? undefined : oldLines.slice(index).find((line) => line.code || !line.comment);
     return { comment, target: findTarget(statement) };
   });
-  const byTarget = groupBy(comments, ({ target }) => target);
+  const byTarget = Map.groupBy(comments, ({ target }) => target);
   const lines = written.source.split("\n").flatMap((line, index) => {
     const own = (byTarget.get(index) ?? []).map(({ comment }) => (indentAt(line, 0) || "  ") + comment);
     // The blank line keeps these comments apart from the first statement.

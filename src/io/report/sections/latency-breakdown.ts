@@ -3,7 +3,7 @@ import { journeyToFeature } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { journeyLabel, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { descending, excluding, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { descending, excluding, minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { type Bar, type Blocks, caption, heading } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -119,7 +119,7 @@ function splitLatency({ design }: ReportContext, { breakdown, flow }: JourneyRep
 function assignColors(bars: readonly (readonly string[])[]): ReadonlyMap<string, Color> {
   const colors = new Map<string, Color>();
   const names = bars.flat();
-  for (const [name] of [...groupBy(names, (each) => each)].sort(descending(([, uses]) => uses.length))) {
+  for (const [name] of [...Map.groupBy(names, (each) => each)].sort(descending(([, uses]) => uses.length))) {
     const taken = bars.flatMap((bar) => (bar.includes(name) ? bar.map((other) => colors.get(other)) : []));
     const free = excluding(componentColors, taken);
     colors.set(name, minBy(free, (color) => names.filter((other) => colors.get(other) === color).length) ?? "load");

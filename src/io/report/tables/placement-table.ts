@@ -16,15 +16,7 @@ import type {
   Staleness,
   StoreFreshness,
 } from "#src/core/results/entity-report.ts";
-import {
-  descending,
-  excluding,
-  findById,
-  groupBy,
-  joinNonEmpty,
-  onlyItem,
-  unique,
-} from "#src/core/util/collections.ts";
+import { descending, excluding, findById, joinNonEmpty, onlyItem, unique } from "#src/core/util/collections.ts";
 import { formatCount, NO_VALUE } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { required } from "#src/core/util/required.ts";
@@ -108,7 +100,7 @@ function entityRows(design: Design, data: DataReport, { id, holders, accesses }:
 
 /** Groups the placements that would read the same apart from a name, such as those of 16 shards. */
 function mergeSimilar(placements: readonly Placement[]): readonly (readonly Placement[])[] {
-  const groups = groupBy(placements, ({ filledBy, staleness, readers, role, shardKey, isAssumed, growth }) =>
+  const groups = Map.groupBy(placements, ({ filledBy, staleness, readers, role, shardKey, isAssumed, growth }) =>
     JSON.stringify([
       filledBy.type === "replication" ? filledBy.type : filledBy,
       [formatStaleness(staleness), "cause" in staleness && staleness.cause],

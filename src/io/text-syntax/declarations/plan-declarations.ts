@@ -6,7 +6,7 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { listedCalls, withListedCalls } from "#src/core/design/route.ts";
-import { appendTo, groupBy, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
+import { appendTo, idsOf, joinNonEmpty } from "#src/core/util/collections.ts";
 import { Draft } from "../design-draft.ts";
 import { planHolding, planUses } from "../entities/plan-entities.ts";
 import type { ParsedDeclarations, ParsedText, Statement, TextError, TextRange } from "../parsed-text.ts";
@@ -108,7 +108,7 @@ class DeclarationPlanner {
       id,
       key: `edges ${source} ${target}`,
     }));
-    this.#unmatched = groupBy([...named("nodes"), ...named("journeys"), ...edges], ({ key }) => key);
+    this.#unmatched = Map.groupBy([...named("nodes"), ...named("journeys"), ...edges], ({ key }) => key);
     // A statement can refer to a later one, so the IDs come first.
     for (const statement of statements) {
       const { subject, names: [name = ""] = [], facts } = statement;

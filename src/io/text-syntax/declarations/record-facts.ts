@@ -7,7 +7,6 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { pricedResources } from "#src/core/design/prices.ts";
 import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
 import { findPercentage } from "#src/core/util/amounts/read-number.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { designFields } from "../facts/design-facts.ts";
 import { findField, type PairField, readValue } from "../facts/setting-pairs.ts";
@@ -32,7 +31,7 @@ export function toFacts(record: object): Facts {
 
 export function fromFacts(facts: ReadonlyMap<string, JsonValue>): Record<string, JsonValue> {
   return Object.fromEntries(
-    [...groupBy(facts, ([path]) => path.replace(/\..*/s, ""))].flatMap(([key, own]) =>
+    [...Map.groupBy(facts, ([path]) => path.replace(/\..*/s, ""))].flatMap(([key, own]) =>
       groups.includes(key)
         ? [[key, Object.fromEntries(own.map(([path, value]) => [path.slice(key.length + 1), value]))]]
         : own,
@@ -106,7 +105,7 @@ const fieldCache = new Map<string, readonly PairField[]>();
 /** Lists every value that a record can state. A field's name is its path. */
 export function fieldsOf(subject: Subject, kind = ""): readonly PairField[] {
   if (subject === "calls" || subject === "design") return ownFields[subject];
-  return getOrCreate(fieldCache, `${subject} ${kind}`, () => {
+  return fieldCache.getOrInsertComputed(`${subject} ${kind}`, () => {
     const settings = subject === "edges" ? edgeSettingFields : (catalog.get(kind)?.form ?? []);
     return [
       ...settings.map(within("settings")),

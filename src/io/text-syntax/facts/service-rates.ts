@@ -4,7 +4,7 @@ import { withStoredTotals } from "#src/core/design/commands/client-totals.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isClientTraffic, nodeName } from "#src/core/design/names.ts";
 import { journeysFrom } from "#src/core/design/queries.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { Cursor } from "../cursor.ts";
 import type { Draft } from "../design-draft.ts";
 import { type NodeParseResult, takeNode } from "../parse-node.ts";
@@ -80,9 +80,9 @@ export function planServiceRates(parsed: ParsedText, ids: readonly string[], dra
   if (serviceRates.length === 0) return;
   // A service's rate freezes its client's read and write mix, so the mix is guessed first.
   const inferred = inferTraffic(draft.design);
-  for (const [source = "", own] of groupBy(serviceRates, ({ clientIndex }) => ids[clientIndex])) {
+  for (const [source = "", own] of Map.groupBy(serviceRates, ({ clientIndex }) => ids[clientIndex])) {
     for (const journey of journeysFrom(inferred, source)) draft.journeys.set(journey.id, journey);
-    const byOperation = [...groupBy(own, ({ operation }) => operation)];
+    const byOperation = [...Map.groupBy(own, ({ operation }) => operation)];
     for (const [operation, rates] of byOperation) addMissingJourney(source, operation, rates, draft, warn);
     for (const { at, clientIndex, operation, perSecond } of own) {
       const journey = clientJourneyOf(draft, source, operation);

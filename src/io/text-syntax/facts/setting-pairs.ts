@@ -4,7 +4,6 @@ import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { decimal, findPercentage, toDecimal, toRatio } from "#src/core/util/amounts/read-number.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { type Fact, type ParseWarning, suggestionFix, type TextRange } from "../parsed-text.ts";
 
@@ -25,7 +24,7 @@ const spellings: readonly ((field: PairField) => string)[] = [
 const indexes = new WeakMap<object, ReadonlyMap<string, PairField>>();
 
 export function findField(fields: readonly PairField[], key: string): PairField | undefined {
-  const index = getOrCreate(indexes, fields, () => {
+  const index = indexes.getOrInsertComputed(fields, () => {
     const entries = spellings.flatMap((spell) => fields.map((field) => [squash(spell(field)), field] as const));
     return new Map(entries.reverse());
   });

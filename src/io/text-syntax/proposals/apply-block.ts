@@ -6,7 +6,7 @@ import { findProposal, newProposalId, saveProposal } from "#src/analysis/proposa
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge, Problem } from "#src/core/design/document.ts";
 import { recordName } from "#src/core/design/names.ts";
-import { groupBy, indexById, lookUpAll } from "#src/core/util/collections.ts";
+import { indexById, lookUpAll } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed, valueOrNull } from "#src/core/util/result.ts";
 import { findLoneNames, planParsedEdit } from "../../plan-edit.ts";
 import { changesOnly, parseDeclarations } from "../declarations/parse-declarations.ts";
@@ -120,7 +120,7 @@ function applyDeclarations(before: Design, text: string): Outcome {
 /** A component calls its declared connections in the order of their lines. */
 function inDeclaredOrder({ edges }: Design, ids: readonly string[]): Design["edges"] {
   const declared = new Set(ids);
-  const bySource = groupBy(lookUpAll(edges, [...declared]), ({ source }) => source);
+  const bySource = Map.groupBy(lookUpAll(edges, [...declared]), ({ source }) => source);
   const inSlot = (edge: DesignEdge): DesignEdge =>
     (declared.has(edge.id) && bySource.get(edge.source)?.shift()) || edge;
   return indexById([...edges.values()].map(inSlot));

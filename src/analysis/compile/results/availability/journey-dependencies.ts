@@ -14,7 +14,6 @@ import type { CallSite, Program, RouteOption, Routine } from "#src/core/engine/m
 import { calledRoutine } from "#src/core/engine/model/model-queries.ts";
 import { type Dependency, DependencyGraph } from "#src/core/engine/reliability/dependency.ts";
 import { RequestFailures } from "#src/core/engine/reliability/request-failures.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { OutageSources } from "./outage-sources.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
@@ -100,7 +99,7 @@ export function journeyDependencies(compiled: CompiledDesign, sources: OutageSou
   }
 
   function ofNode(index: number, needsAllShards = false, operation?: Operation): Dependency {
-    return getOrCreate(byNode, `${index} ${needsAllShards} ${operation}`, () => {
+    return byNode.getOrInsertComputed(`${index} ${needsAllShards} ${operation}`, () => {
       const offset = sources.failovers.findIndex(({ node }) => node.index === index);
       const candidates = [index, ...(sources.failovers[offset]?.replicas ?? []).map((replica) => replica.index)];
       const groups = (compiled.resolved.placements?.get(index)?.shifts ?? [1]).flatMap((weight, shift) =>

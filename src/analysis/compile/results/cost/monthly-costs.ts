@@ -16,7 +16,7 @@ import type { JourneyReport, SaturationPointReport } from "#src/core/results/ana
 import { componentState } from "#src/core/results/component-state.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
-import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Improvement } from "../availability/outage-reports.ts";
 import { doubledGrowth, growthReport } from "../data/growth-report.ts";
 import { costDigitsOf } from "../display-digits.ts";
@@ -207,7 +207,7 @@ function journeyCosts(
   }
 
   // A primary and its replicas are one component, so it isn't idle if either has traffic.
-  for (const members of groupBy(resolved.nodes, ({ node }) => ownerId(node.id)).values()) {
+  for (const members of Map.groupBy(resolved.nodes, ({ node }) => ownerId(node.id)).values()) {
     const shared = members.flatMap(({ index }) => visits[index] ?? []);
     for (const { index } of members) {
       const own = visits[index] ?? [];

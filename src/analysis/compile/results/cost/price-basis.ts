@@ -6,7 +6,6 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName, recordName } from "#src/core/design/names.ts";
 import type { Seller, Vendor } from "#src/core/design/prices.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 
 /** Says whose prices a component has. */
 export interface PriceBasis {
@@ -28,7 +27,9 @@ const groupBases = new WeakMap<DesignNode, PriceBasis>();
 export function priceBasisOf(design: Design, resolved: ResolvedNode): PriceBasis {
   const { kind, rawSettings } = resolved;
   const settings = kind.resolve(rawSettings);
-  const { vendor } = getOrCreate(costVendors, settings, () => ({ vendor: kind.cost(rawSettings, idleMonth).vendor }));
+  const { vendor } = costVendors.getOrInsertComputed(settings, () => ({
+    vendor: kind.cost(rawSettings, idleMonth).vendor,
+  }));
   const isThirdParty = kind.role === "external" || kind.role === "source";
   if (isThirdParty || isVendor(settings["vendor"])) return { vendor };
   const named = namedBasis(design, resolved.node, settings["vendor"]);
@@ -47,7 +48,7 @@ function namedBasis(design: Design, node: DesignNode, vendorSetting: unknown): P
 
 function enclosingBasis(design: Design, node: DesignNode): PriceBasis | undefined {
   return containersOf(design.nodes, node)
-    .map((container) => getOrCreate(groupBases, container, () => groupBasis(container)))
+    .map((container) => groupBases.getOrInsertComputed(container, () => groupBasis(container)))
     .find(({ vendor, operator }) => vendor ?? operator);
 }
 

@@ -6,14 +6,14 @@ import { nodeNames, recordName } from "#src/core/design/names.ts";
 import { defaultPriceList, type PriceListName, type Seller } from "#src/core/design/prices.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { CostLine, CostReport, PriceSubstitute } from "#src/core/results/cost-report.ts";
-import { groupBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatPercent } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
 /** Reports the billed prices that are another vendor's, another region's, or an estimated discount. */
 export function priceNotes(design: Design, lines: readonly CostLine[]): Pick<CostReport, "substitutes" | "notes"> {
   const billed = lines.filter(({ monthlyCost }) => monthlyCost);
-  const substitutes = [...groupBy(billed, ({ substituteFor }) => substituteFor)].flatMap(
+  const substitutes = [...Map.groupBy(billed, ({ substituteFor }) => substituteFor)].flatMap(
     ([vendor, own]): PriceSubstitute[] => {
       if (vendor === undefined) return [];
       return [{ vendor, priceLists: unique(own.map((line) => listOf(design, line))), nodes: componentsOf(own) }];
@@ -87,7 +87,7 @@ function describeRegions(design: Design, lines: readonly CostLine[]): readonly s
 }
 
 function describeDiscounts(design: Design, lines: readonly CostLine[]): readonly string[] {
-  return [...groupBy(lines, ({ purchaseOption }) => purchaseOption)].flatMap(([option, own]) => {
+  return [...Map.groupBy(lines, ({ purchaseOption }) => purchaseOption)].flatMap(([option, own]) => {
     if (option === undefined) return [];
     const names = formatNameList(nodeNames(design, componentsOf(own)));
     const discount = formatPercent(own[0]?.discount ?? 0);

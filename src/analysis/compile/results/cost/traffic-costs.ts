@@ -9,7 +9,6 @@ import type { Design } from "#src/core/design/document.ts";
 import type { PricedResource } from "#src/core/design/prices.ts";
 import type { Demand } from "#src/core/engine/model/demand.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import { edgeByteRate, edgePayloadRate } from "../edge-reports.ts";
 import { pricedCostItem } from "./cost-items.ts";
 import { type PriceBasis, priceBasisOf } from "./price-basis.ts";
@@ -23,8 +22,7 @@ interface Endpoint extends PriceBasis {
 const locations = new WeakMap<object, Location>();
 
 export function locationOf({ kind, rawSettings }: ResolvedNode): Location {
-  return getOrCreate(
-    locations,
+  return locations.getOrInsertComputed(
     kind.resolve(rawSettings),
     () => kind.cost(rawSettings, idleMonth).location ?? "inside",
   );

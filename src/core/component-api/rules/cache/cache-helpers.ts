@@ -1,5 +1,5 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
-import { getOrCreate, maxOf, sumBy, unique } from "#src/core/util/collections.ts";
+import { maxOf, sumBy, unique } from "#src/core/util/collections.ts";
 import { callRateOf, lookupsOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
@@ -33,7 +33,7 @@ export function hottestKeyFractionOf(
   const { keys, skew } = settings;
   const computed = cache.metrics.cache?.hottestKeyShare ?? null;
   if (computed !== null || keys === null) return computed;
-  return getOrCreate(hottestKeyCache, settings, () => {
+  return hottestKeyCache.getOrInsertComputed(settings, () => {
     const classes = zipfDemand(keys, skew);
     return maxOf(classes, ({ rate }) => rate) / sumBy(classes, (each) => each.keys * each.rate);
   });

@@ -1,4 +1,3 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { AnalysisModel, MultiKeyLookup, Program, Routine, TimeDistribution } from "../../model/analysis-model.ts";
 import * as instruction from "../kernel/operations.ts";
 import type { SimulationBehavior } from "../plan.ts";
@@ -112,7 +111,7 @@ export function assemble(model: AnalysisModel, behavior: SimulationBehavior): Co
 
   function internDistribution(time: TimeDistribution): number {
     const key = `${time.meanMs}|${time.variability}|${JSON.stringify(time.shape)}`;
-    return getOrCreate(distributionIndex, key, () => distributions.push(time) - 1);
+    return distributionIndex.getOrInsertComputed(key, () => distributions.push(time) - 1);
   }
 
   /** Defers compiling code that runs as a subtask. `onEmitted` later receives the address of its first instruction. */

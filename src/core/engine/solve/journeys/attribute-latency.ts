@@ -11,7 +11,7 @@ import type {
   HandlerTimes,
   NodeLatency,
 } from "#src/core/engine/model/solution.ts";
-import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
+import { ascending, sum } from "#src/core/util/collections.ts";
 import { instantSuccess } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { steadyStateDistribution } from "../solution-results.ts";
@@ -35,7 +35,7 @@ const minBranchRatio = 0.02;
 export function handlerTimes(prepared: PreparedModel, flows: SolvedFlows): HandlerTimes {
   const handlers = new Map<number, HandlerTime>();
   return {
-    ofHandler: (routine) => getOrCreate(handlers, routine, () => splitHandler(prepared, flows, routine)),
+    ofHandler: (routine) => handlers.getOrInsertComputed(routine, () => splitHandler(prepared, flows, routine)),
     ofCall: (call) => splitCall(prepared.model, flows.evaluation, call),
     isBounded: (routine) => steadyStateDistribution(flows.evaluation.routines[routine] ?? instantSuccess) !== null,
   };

@@ -4,7 +4,7 @@ import { type Multiplicity, solveLoop } from "#src/core/engine/flow/visit-ratios
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { addTo, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
@@ -45,7 +45,13 @@ export function computeLatencyBreakdown(
   const inJourney = new Set(prepared.routinesOfJourney[journey] ?? []);
   const rowOf = (routine: number) => {
     const node = prepared.model.routines[routine]?.node ?? -1;
-    const row = getOrCreate(rows, node, () => ({ visits: 0, serviceMs: 0, delayMs: 0, waitMs: 0, networkMs: 0 }));
+    const row = rows.getOrInsertComputed(node, () => ({
+      visits: 0,
+      serviceMs: 0,
+      delayMs: 0,
+      waitMs: 0,
+      networkMs: 0,
+    }));
     return row;
   };
   const add = (weight: number, times: VisitTimes, routine: number): void => {

@@ -3,7 +3,7 @@ import { inverseDistribution } from "#src/core/engine/latency/inverse-distributi
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { ascending, getOrCreate } from "#src/core/util/collections.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { instantSuccess, type Outcome } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
@@ -127,7 +127,7 @@ export class RequestSampler {
 
   /** Returns a step's outcome without its nested steps. For `hold`, that's the wait for a server. */
   private ownOutcome(program: Program, { routine }: Frame): Outcome {
-    return getOrCreate(this.outcomes, program, () =>
+    return this.outcomes.getOrInsertComputed(program, () =>
       this.flows.evaluation.outcomeOf(program.op === "hold" ? { ...program, body: noSteps } : program, routine),
     );
   }

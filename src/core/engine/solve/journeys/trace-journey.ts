@@ -2,7 +2,6 @@ import { ProgramFlow } from "#src/core/engine/flow/program-flow.ts";
 import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyTrace } from "#src/core/engine/model/solution.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 
 /** A fallback that fewer requests than this use isn't part of the journey. */
@@ -36,7 +35,7 @@ export function traceJourney(
 
 /** Follows every branch that carries traffic. It uses its own stack, so long call chains can't overflow. */
 function followBranches(model: AnalysisModel, flow: ProgramFlow, journey: number): JourneyTrace {
-  const traces = getOrCreate(fixedTraces, model, () => new Map());
+  const traces = fixedTraces.getOrInsertComputed(model, () => new Map());
   const fixed = traces.get(journey);
   if (fixed !== undefined) return fixed;
   const positions = new Map<number, number>();

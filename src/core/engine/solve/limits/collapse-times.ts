@@ -3,7 +3,7 @@ import type { CallSite, Station } from "#src/core/engine/model/analysis-model.ts
 import { serverCountOf } from "#src/core/engine/model/model-queries.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
-import { getOrCreate, minOf } from "#src/core/util/collections.ts";
+import { minOf } from "#src/core/util/collections.ts";
 import { ratioOrZero } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import type { PreparedModel } from "../prepared-model.ts";
@@ -50,7 +50,7 @@ export function collapseTimes(
     return (load) => timeAt((firstAttemptFraction * load) / saturation.load);
   };
   return (node, load) => {
-    const timeAt = getOrCreate(byNode, node, () => prepareNode(node));
+    const timeAt = byNode.getOrInsertComputed(node, () => prepareNode(node));
     return timeAt(load);
   };
 }

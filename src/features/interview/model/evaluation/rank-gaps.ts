@@ -2,7 +2,7 @@ import { hasTrait } from "#src/analysis/inference/traits/traits.ts";
 import { significantRisks } from "#src/analysis/risks/open-risks.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Risk } from "#src/core/results/risk.ts";
-import { ascending, findById, groupBy, lookUpAll, unique } from "#src/core/util/collections.ts";
+import { ascending, findById, lookUpAll, unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels, type Question } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { EvaluatedCondition } from "./conditions.ts";
@@ -109,5 +109,5 @@ export function conditionGap(condition: EvaluatedCondition): Gap {
 }
 
 function firstOfEach<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] {
-  return [...groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
+  return [...Map.groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
 }

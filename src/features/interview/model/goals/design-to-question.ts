@@ -5,7 +5,7 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyPhrase } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { descending, excluding, groupBy, indexById, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, indexById, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -166,7 +166,9 @@ function findThirdPartyCalls(
 ): readonly Condition[] {
   const { design } = analyzed;
   const roles = ["payment-provider", "notification-provider", "third-party"] as const;
-  const providers = groupBy([...design.nodes.values()], (node) => roles.find((role) => fillsAny(design, node, [role])));
+  const providers = Map.groupBy([...design.nodes.values()], (node) =>
+    roles.find((role) => fillsAny(design, node, [role])),
+  );
   return roles.flatMap((role) =>
     journeysAt(analyzed, null, (id) => providers.get(role)?.some((node) => node.id === id) === true).map(
       (journey, index): Condition => ({

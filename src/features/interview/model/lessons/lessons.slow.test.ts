@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { findById, groupBy, idsOf, maxBy } from "#src/core/util/collections.ts";
+import { findById, idsOf, maxBy } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { buildLessonDesign } from "./build-lesson-design.ts";
@@ -69,7 +69,7 @@ test.each(simulated)("$id misses or meets its limit by a wide margin with any se
 });
 
 test("neither position nor length gives the right fix away", () => {
-  const byPosition = groupBy(lessons, rightIndexOf);
+  const byPosition = Map.groupBy(lessons, rightIndexOf);
   expect([0, 1, 2].map((index) => byPosition.get(index)?.length)).toEqual([4, 4, 4]);
   const longestIsRight = lessons.filter(
     ({ id, fixes }) => maxBy(fixes, ({ title }) => title.length)?.title === rightFixes[id],

@@ -1,4 +1,4 @@
-import { definedFields, groupBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -82,7 +82,7 @@ function findWeakness({ nextSteps }: InterviewSummary, question: Question): Weak
     return { weight: deepDiveWeight, weakness: { dimension: item.dimension, concept, reason: describe([item]) } };
   });
   const checks = missed.filter((item) => conceptOf(item) === undefined);
-  const dimensions = [...groupBy(checks, (item) => item.dimension)].map(([dimension, items]) => ({
+  const dimensions = [...Map.groupBy(checks, (item) => item.dimension)].map(([dimension, items]) => ({
     weight: dimension === "scope" ? 0 : items.length,
     weakness: {
       dimension,

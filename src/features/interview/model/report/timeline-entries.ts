@@ -1,7 +1,7 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
-import { ascending, findById, groupBy } from "#src/core/util/collections.ts";
+import { ascending, findById } from "#src/core/util/collections.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
 import { roleName } from "../questions/question-entities.ts";
 import { listNotes } from "../recording/list-notes.ts";
@@ -25,7 +25,7 @@ export interface TimelineEntry {
 export function buildTimelineEntries(recording: Recording): readonly TimelineEntry[] {
   const round = roundOf(recording.events);
   const endMs = endTimeOf(recording.events);
-  const turns = groupBy(transcriptOf(recording), ({ key }) => key.replace(/ \d+$/, ""));
+  const turns = Map.groupBy(transcriptOf(recording), ({ key }) => key.replace(/ \d+$/, ""));
   const eventEntries = recording.events.flatMap((event): readonly TimelineEntry[] => {
     if (isAnswerKey(event)) return [];
     const lines = turns.get(eventKey(event))?.map(({ text }) => text) ?? [];

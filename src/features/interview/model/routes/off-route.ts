@@ -9,7 +9,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgesFrom, edgesTo, journeySources } from "#src/core/design/queries.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { withoutShapes } from "#src/core/design/style/shapes.ts";
-import { getOrCreate, idsOf } from "#src/core/util/collections.ts";
+import { idsOf } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 /** Returns undefined for replication and fallbacks, which routes don't list. */
@@ -45,7 +45,7 @@ const offRoute = new WeakMap<Design, OffRoute>();
 
 export function findOffRoute(drawn: Design): OffRoute {
   const design = withoutShapes(drawn);
-  return getOrCreate(offRoute, routingDesignOf(design), () => {
+  return offRoute.getOrInsertComputed(routingDesignOf(design), () => {
     const connections = [...design.edges.values()]
       .map((edge) => ({ edge, choices: joinChoicesOf(design, edge) }))
       .filter(({ choices }) => choices.length > 0);

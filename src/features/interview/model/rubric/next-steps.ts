@@ -1,7 +1,7 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { ascending, groupBy, joinNonEmpty, unique } from "#src/core/util/collections.ts";
+import { ascending, joinNonEmpty, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Gap } from "../evaluation/rank-gaps.ts";
 import { topics } from "../questions/question.ts";
@@ -81,7 +81,7 @@ function locate(ids: readonly string[], subject: string, design: Design): Pick<N
 }
 
 function groupSteps(items: readonly ReviewItem[], design: Design): readonly NextStep[] {
-  const groups = groupBy(items, (item) => items.find((other) => haveSameCause(item, other)) ?? item);
+  const groups = Map.groupBy(items, (item) => items.find((other) => haveSameCause(item, other)) ?? item);
   return [...groups].map(([first, group]) => describeStep(first, group, design));
 }
 

@@ -7,7 +7,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { groupBy, indexById } from "#src/core/util/collections.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
@@ -69,7 +69,7 @@ export function describeRepair(design: Design, { goal, steps }: Repair): string 
   const added = steps.flatMap((step) => (step.type === "add" ? step.node : []));
   const named = { nodes: indexById([...design.nodes.values(), ...added]) };
   // Steps of one type share a sentence.
-  const sentences = [...groupBy(steps, ({ type }) => type)].map(([type, group]) => {
+  const sentences = [...Map.groupBy(steps, ({ type }) => type)].map(([type, group]) => {
     const phrases = group.map((step) => describeStep(named, step));
     return `${verbs[type]} ${type === "connect" ? phrases.join(", then ") : joinWithAnd(phrases)}.`;
   });
