@@ -9,6 +9,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { nodeNames } from "#src/core/design/names.ts";
 import { idsOf } from "#src/core/util/collections.ts";
+import { isFolder } from "#src/disk/find-input-files.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
 import {
   buildComparison,
@@ -16,7 +17,6 @@ import {
   isInconclusive,
   isRegression,
 } from "#src/io/report/build-comparison.ts";
-import { isFolder } from "#src/mcp/find-input-files.ts";
 import { exitCodeFor, exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { compareEnvironments } from "./compare-environments.ts";
 import type { ImportFlags } from "./import-options.ts";

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { isFolder } from "#src/mcp/find-input-files.ts";
+import { isFolder } from "#src/disk/find-input-files.ts";
 import { serveMcp } from "#src/mcp/server.ts";
 import { defaultPort } from "#src/server/startup.mjs";
 import { InvalidInputError } from "./cli-errors.ts";

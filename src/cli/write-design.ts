@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { errorMessageOf } from "#src/core/util/result.ts";
-import { updateDesignFile } from "#src/mcp/update-design-file.ts";
+import { updateDesignFile } from "#src/disk/update-design-file.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import { STDIO_PATH } from "./standard-streams.ts";
 import { writeOutput } from "./write-output.ts";

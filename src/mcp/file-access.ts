@@ -3,7 +3,6 @@ import {
   closeSync,
   constants,
   fstatSync,
-  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -12,15 +11,16 @@ import {
   type Stats,
   statSync,
 } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { DesignError, throwInvalidValue } from "#src/api/design-error.ts";
 import type { Renderers } from "#src/api/export-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { maxOf } from "#src/core/util/collections.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { errorCodeOf } from "#src/core/util/result.ts";
+import { isWithin, pathExists, realPath } from "#src/disk/is-within.ts";
+import { updateDesignFile } from "#src/disk/update-design-file.ts";
 import { maxFileBytes } from "#src/io/import/size-limits.ts";
-import { updateDesignFile } from "./update-design-file.ts";
 
 /** Services that the host program provides to the MCP tools. */
 export interface McpEnvironment extends Renderers {
@@ -73,18 +73,6 @@ function accessPath<Output>(target: Omit<FolderPath, "path">, verb: string, oper
     const reason = reasonsByErrorCode[code];
     return rejectPath(target, `can't be ${verb}${reason ? `, because ${reason}` : ` (${code})`}`, "another path");
   }
-}
-
-const pathExists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
-
-/** Resolves all symlinks in a path, even if its last segments don't exist yet. */
-const realPath = (path: string): string =>
-  pathExists(path) || dirname(path) === path ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
-
-/** Throws a system error if the path can't be resolved. */
-export function isWithin(folder: string, path: string): boolean {
-  const relativePath = relative(realpathSync(folder), realPath(path));
-  return !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
 }
 
 export function pathWithin(folder: string, argument: string, name: string): FolderPath {

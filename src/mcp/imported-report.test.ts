@@ -7,12 +7,12 @@ import { journeyToFeature } from "#src/analysis/metrics/steps/journey-steps.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { findInputFiles } from "#src/disk/find-input-files.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { answerBlocks } from "#src/io/report/sections/verdict.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
-import { findInputFiles } from "./find-input-files.ts";
 
 function open(path: string, text: string): Design {
   const opened = openFiles(findInputFiles([path], () => Buffer.from(text)).files, { ratePerSecond: 200 });

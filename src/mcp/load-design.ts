@@ -11,6 +11,8 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { newerReleaseHint, suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { once } from "#src/core/util/once.ts";
+import { findInputFiles } from "#src/disk/find-input-files.ts";
+import { isWithin } from "#src/disk/is-within.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
 import { identifyFile } from "#src/io/files/identify-file.ts";
 import type { OpenedDesign } from "#src/io/files/opened-design.ts";
@@ -18,8 +20,7 @@ import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { schemaText } from "#src/io/schema/json-schema.ts";
 import { isProse } from "#src/io/text-syntax/detect-sketch.ts";
-import { fingerprintOf, isFolder, isWithin, pathWithin, readRegularFile } from "./file-access.ts";
-import { findInputFiles } from "./find-input-files.ts";
+import { fingerprintOf, isFolder, pathWithin, readRegularFile } from "./file-access.ts";
 
 export interface DesignArguments extends Pick<ImportOptions, "rate" | "samplingRate" | "page" | "profiles"> {
   readonly design?: object | string;

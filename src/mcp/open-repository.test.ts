@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
+import { openRepository } from "#src/disk/open-repository.ts";
 import { formatLoadNotes, loadDesignArgument } from "./load-design.ts";
-import { openRepository } from "./open-repository.ts";
 
 const top = mkdtempSync(join(tmpdir(), "plimsoll-repository-"));
 afterAll(() => rmSync(top, { recursive: true }));

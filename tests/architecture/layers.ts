@@ -217,17 +217,18 @@ export const layers: readonly Layer[] = [
 
   { name: "server", files: /^src\/server\//, mayImport: [], packages: ["redis"], runsOnNode: true },
   { name: "api", files: /^src\/api\//, mayImport: models },
+  { name: "disk", files: /^src\/disk\//, mayImport: coreAndIo, runsOnNode: true },
   {
     name: "mcp",
     files: /^src\/mcp\//,
-    mayImport: [...models, "api"],
+    mayImport: [...models, "api", "disk"],
     packages: ["@modelcontextprotocol/server"],
     runsOnNode: true,
   },
   {
     name: "cli",
     files: /^src\/cli\//,
-    mayImport: [...models, "server", "api", "mcp"],
+    mayImport: [...models, "server", "api", "disk", "mcp"],
     packages: [
       "commander",
       "elkjs",

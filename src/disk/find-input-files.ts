@@ -13,7 +13,7 @@ import {
   maxReferencedBytes,
   otherSourceFile,
 } from "#src/io/import/size-limits.ts";
-import { isWithin } from "./file-access.ts";
+import { isWithin } from "./is-within.ts";
 import { openRepository } from "./open-repository.ts";
 
 /** Limits on the files that the user didn't name. */

@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import { dirname, join, resolve, sep } from "node:path";
 import { once } from "#src/core/util/once.ts";
 import type { Repository } from "#src/io/files/read-files.ts";
-import { isWithin } from "./file-access.ts";
+import { isWithin } from "./is-within.ts";
 
 type PathCheck = (absolutePath: string) => boolean;
 
