@@ -6,6 +6,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { chooseFiles } from "#src/editor/widgets/choose-files.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
+import { decodeFileText } from "#src/io/decode-file-text.ts";
 import styles from "./application.module.css";
 import type { ImportHost, ImportInput } from "./import/import-host.ts";
 import { currentSession } from "./services.ts";
@@ -56,15 +57,9 @@ async function readSmallDesign({ files = [], folders = [] }: ImportInput): Promi
   const [file] = files;
   if (file === undefined || files.length + folders.length > 1) return null;
   if (!/\.plimsoll[^.]*\.json$/.test(file.name) || file.size > maxSmallDesignBytes) return null;
-  try {
-    const read = readDesignFile(
-      new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer()),
-      kindDirectory,
-    );
-    return read.ok && (read.notes ?? []).length === 0 ? fitRates(read.value) : null;
-  } catch {
-    return null;
-  }
+  const bytes = await file.bytes().catch(() => null);
+  const read = readDesignFile((bytes && decodeFileText(bytes)) ?? "", kindDirectory);
+  return read.ok && (read.notes ?? []).length === 0 ? fitRates(read.value) : null;
 }
 
 function describeDrop({ dataTransfer }: DragEvent, host: ImportHost): string {

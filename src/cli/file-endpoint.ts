@@ -43,7 +43,7 @@ export function createFileEndpoint(file: string, isText: boolean, token: string)
       name: basename(file),
       isText,
       version: hashOf(bytes),
-      text: decodeLines(bytes),
+      text: decodeLines(bytes, basename(file)),
     };
     return watched.version === knownVersion ? [204] : [200, JSON.stringify(watched)];
   }

@@ -22,6 +22,7 @@ import {
 } from "#src/features/interview/model/rubric/criteria.ts";
 import { type ReviewItem, sourceLabels } from "#src/features/interview/model/rubric/review-item.ts";
 import { type InterviewSummary, summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";
+import { decodeFileText, describeUndecodable } from "#src/io/decode-file-text.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { allLogos } from "#src/io/logos/all-logos.ts";
 import { writeText } from "#src/io/report/write-text.ts";
@@ -35,6 +36,7 @@ import { requireExtension } from "./write-output.ts";
 
 function readRecordingFile(file: string, hint = ""): Recording {
   const bytes = readBytes(file);
+  if (decodeFileText(bytes) === null) throw invalidFile(file, [describeUndecodable()]);
   const result = detectInterviewFormat(bytes) === "recording" ? openInterviewFile(bytes) : null;
   if (result?.ok === false) throw invalidFile(file, result.problem);
   if (result !== null && "recording" in result.value) return result.value.recording;

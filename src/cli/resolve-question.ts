@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { loadQuestion } from "#src/features/interview/model/questions/question-catalog.ts";
 import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
-import { decodeFileText } from "#src/io/decode-file-text.ts";
-import { InvalidInputError, invalidFile } from "./cli-errors.ts";
+import { decodeFileText, describeUndecodable } from "#src/io/decode-file-text.ts";
+import { invalidFile } from "./cli-errors.ts";
 import { questionNotFound } from "./list-questions.ts";
 import { readBytes } from "./read-design.ts";
 
@@ -17,9 +17,7 @@ export async function resolveQuestion(name: string): Promise<Question> {
 }
 
 function readQuestionFile(file: string): string {
-  const result = decodeFileText(readBytes(file));
-  if (result.ok) return result.value.text;
-  throw new InvalidInputError([
-    `${file}: $: ${result.problem.message.replace(/\.$/, "")}; expected a UTF-8 question file`,
-  ]);
+  const text = decodeFileText(readBytes(file));
+  if (text === null) throw invalidFile(file, [describeUndecodable()]);
+  return text;
 }

@@ -17,9 +17,10 @@ export async function watchFile(file = ""): Promise<{ fragment: string; fileEndp
     `${file}: $: --watch can't save to this format; expected a design file or only text syntax (to get one, run plimsoll convert)`,
   ]);
   const { source, format } = identifyFile({ path: file, bytes: readBytes(file) });
-  if (source === null || format !== null || /^\s*</.test(source.text)) throw unsupported;
+  if (format !== null || /^\s*</.test(source?.text ?? "")) throw unsupported;
   // Reports an invalid file as every other command does.
   await readDesign(file);
+  if (source === null) throw unsupported;
   const isText = !readDesignFile(source.text, kindDirectory).ok;
   // Other commands skip the sentences around a sketch, but the text pane would read them as components.
   if (isText && !/\.line\.txt$/i.test(file) && withoutProse(source.text).proseLines.length > 0) throw unsupported;

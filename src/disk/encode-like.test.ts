@@ -7,9 +7,6 @@ test.each<[string, (text: string) => Buffer]>([
   ["CRLF", (text) => Buffer.from(text.replaceAll("\n", "\r\n"))],
   ["CR", (text) => Buffer.from(text.replaceAll("\n", "\r"))],
   ["a missing final newline", (text) => Buffer.from(text.trimEnd())],
-  ["UTF-16LE", (text) => Buffer.from(`\ufeff${text}`, "utf16le")],
-  ["UTF-16BE", (text) => Buffer.from(text, "utf16le").swap16()],
-  ["Latin-1", (text) => Buffer.from(text, "latin1")],
 ])("keeps %s", (_, encode) => {
   const original = encode("# Köln\nweb -> api\n");
   const text = `${decodeLines(original).trimEnd()}\napi -> db`;
@@ -17,6 +14,7 @@ test.each<[string, (text: string) => Buffer]>([
     expect(encodeLike(original, text + end)).toEqual(encode("# Köln\nweb -> api\napi -> db\n"));
 });
 
-test("rejects a character that the encoding doesn't have", () => {
-  expect(() => encodeLike(Buffer.from("Köln", "latin1"), "東京")).toThrow("Save the file as UTF-8");
+test.each(["latin1", "utf16le"] as const)("rejects a file in %s", (encoding) => {
+  const bytes = Buffer.from("Köln", encoding);
+  expect(() => decodeLines(bytes, "a.txt")).toThrow("a.txt isn't UTF-8 text. Save it as UTF-8.");
 });

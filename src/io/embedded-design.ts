@@ -1,4 +1,5 @@
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { decodeFileText } from "./decode-file-text.ts";
 
 /**
  * An exported SVG stores the design file as base64 in `<metadata>`, which viewers and screen readers ignore. A PNG uses
@@ -37,10 +38,5 @@ export function readFromSvg(svg: string): string | null {
   const end = svg.indexOf(closingTags, start);
   if (end < 0) return null;
   const bytes = fromBase64(svg.slice(start + openingTags.length, end).replace(/\s+/g, ""));
-  if (bytes === null) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return bytes && decodeFileText(bytes);
 }

@@ -4,10 +4,10 @@
  */
 export const scannedBytes = 500_000;
 
-/** Detects whether a file declares itself as an interview recording or a question. Works for any encoding. */
+/** Detects whether a file declares itself as an interview recording or a question. */
 export function detectInterviewFormat(bytes: Uint8Array): "recording" | "question" | null {
   const text = [bytes.subarray(0, scannedBytes), bytes.subarray(-scannedBytes)]
-    .map((chunk) => new TextDecoder().decode(chunk.filter((byte) => byte !== 0)))
+    .map((chunk) => new TextDecoder().decode(chunk))
     .join("");
   if (/"format"\s*:\s*"plimsoll-interview"/.test(text)) return "recording";
   return /"format"\s*:\s*"plimsoll-question"/.test(text) ? "question" : null;

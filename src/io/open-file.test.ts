@@ -16,46 +16,15 @@ const svg = (hasDesign: boolean) => (hasDesign ? embedInSvg(image, file) : image
 
 const utf16 = (text: string) => new Uint8Array(Buffer.from(text, "utf16le"));
 const latin1 = (text: string) => new Uint8Array(Buffer.from(text, "latin1"));
-const swapBytes = (bytes: Uint8Array) => new Uint8Array(Buffer.from(bytes).swap16());
-const utf32 = (text: string, isLittleEndian: boolean) => {
-  const view = new DataView(new ArrayBuffer(4 * [...text].length));
-  for (const [index, char] of [...text].entries()) view.setUint32(4 * index, char.codePointAt(0) ?? 0, isLittleEndian);
-  return new Uint8Array(view.buffer);
-};
 const withName = (name: string) => file.replace(/"name": "[^"]*"/, `"name": "${name}"`);
 
-describe("openFile detects the text encoding", () => {
-  const cityName = "Köln 🚢";
-  const read = (bytes: Uint8Array) => {
-    const opened = openFile("x.json", bytes, kindDirectory);
-    if (!opened.ok) throw new Error(opened.problem[0]?.message);
-    return [opened.value.name, ...(opened.notes ?? []).map(({ message }) => message)];
-  };
-
-  test.each([
-    ["UTF-16LE", utf16(`\ufeff${withName(cityName)}`)],
-    ["UTF-16BE", swapBytes(utf16(`\ufeff${withName(cityName)}`))],
-    ["UTF-32", utf32(`\ufeff${withName(cityName)}`, true)],
-    ["UTF-32BE", utf32(`\ufeff${withName(cityName)}`, false)],
-  ])("reads %s with a byte order mark", (_, bytes) => {
-    expect(read(bytes)).toEqual([cityName]);
-  });
-
-  test.each([
-    ["UTF-16", utf16(withName(cityName))],
-    ["UTF-16", swapBytes(utf16(withName(cityName)))],
-    ["UTF-32", utf32(withName(cityName), true)],
-    ["UTF-32", utf32(withName(cityName), false)],
-  ])("reads %s without a byte order mark, and adds a note", (encoding, bytes) => {
-    expect(read(bytes)).toEqual([cityName, `The file doesn't declare an encoding. It was read as ${encoding}.`]);
-  });
-
-  test("falls back to Windows-1252 for Western European text, and quotes a sample in a note", () => {
-    const [name, note] = read(latin1(withName("Größe in Köln")));
-    expect(name).toBe("Größe in Köln");
-    expect(note).toMatch(
-      /^The file isn't UTF-8, so it was read as Windows-1252 \(Latin-1\)\. If “Größe” on line 4 looks wrong/,
-    );
+test.each([
+  ["UTF-16", utf16(`\ufeff${file}`)],
+  ["UTF-16 without a byte order mark", utf16("web -> api")],
+  ["Latin-1", latin1(withName("Größe in Köln"))],
+])("openFile says to save a file in %s as UTF-8", (_, bytes) => {
+  expect(openFile("x.json", bytes, kindDirectory)).toMatchObject({
+    problem: [{ message: `"x.json" isn't UTF-8 text.`, expected: expect.stringContaining("save it as UTF-8") }],
   });
 });
 
@@ -74,15 +43,7 @@ describe("openFile detects the format by content, regardless of the file name", 
   test.each([
     ["an SVG without an embedded design", utf8(svg(false)), "syntax", /doesn't contain a design/],
     ["an unrelated HTML page", utf8("<!doctype html><p>Hello"), "syntax", /doesn't contain a design/],
-    ["binary data", Uint8Array.from({ length: 300 }, (_, index) => (index * 37) % 256), "syntax", /isn't a text file/],
-    [
-      "text in an unsupported encoding",
-      latin1(withName("Çàêàçû")),
-      "syntax",
-      /characters on line 4 that aren't valid Unicode/,
-    ],
-    ["a truncated character", utf16(`\ufeff${file}`).slice(0, -1), "syntax", /isn't a text file/],
-    ["compressed data", new Uint8Array(deflateSync(file)), "syntax", /isn't a text file/],
+    ["compressed data", new Uint8Array(deflateSync(file)), "syntax", /isn't UTF-8 text/],
     ["an empty file", new Uint8Array(), "syntax", /./],
     ["JSON from another program", utf8('{"type":"other"}'), "shape", /./],
     [

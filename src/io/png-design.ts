@@ -1,5 +1,6 @@
 import { type Inflate, Unzlib, zlibSync } from "fflate";
 import { sumBy } from "#src/core/util/collections.ts";
+import { decodeFileText } from "./decode-file-text.ts";
 import { generator } from "./embedded-design.ts";
 
 /**
@@ -62,12 +63,7 @@ function embeddedText(data: Uint8Array): string | null {
   if (!name.every((byte, index) => data[index] === byte) || data[name.length] !== 0 || data[name.length + 1] !== 1)
     return null;
   const bytes = decompress(data.subarray(name.length + 5), maxDesignBytes);
-  if (bytes === null) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return bytes && decodeFileText(bytes);
 }
 
 /**

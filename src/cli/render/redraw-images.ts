@@ -1,5 +1,6 @@
 import { readImageHeader } from "#src/core/design/image-header.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { decodeFileText } from "#src/io/decode-file-text.ts";
 import type { ImageToRedraw } from "#src/io/import/original/embedded-images.ts";
 import { svgRenderer } from "./svg-renderer.ts";
 
@@ -39,10 +40,11 @@ async function redrawImage({ data, side, maxBytes }: ImageToRedraw): Promise<str
 /** The renderer throws if the result isn't an SVG. */
 function toSvg(data: string): string {
   const header = readImageHeader(data);
-  if (header === null) return new TextDecoder().decode(fromBase64(data) ?? undefined);
+  const bytes = fromBase64(data) ?? new Uint8Array();
+  if (header === null) return decodeFileText(bytes) ?? "";
   const { type, width, height } = header;
   if (width * height > maxPixels) return "";
   const size = `width="${width}" height="${height}"`;
-  const href = `data:${type};base64,${toBase64(fromBase64(data) ?? new Uint8Array())}`;
+  const href = `data:${type};base64,${toBase64(bytes)}`;
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="${href}"/></svg>`;
 }

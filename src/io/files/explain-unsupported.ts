@@ -87,9 +87,12 @@ export const findNearMiss = (text: string): NearMiss | undefined => nearMisses.f
 export const isLookalike = (text: string): boolean =>
   nearMisses.some((miss) => miss.isLookalike && matches(miss, text));
 
+/** Names a file, or standard input, at the start of an error. */
+export const subjectOf = (name: string): string => (name === "-" ? "The input" : `"${name}"`);
+
 /** Explains in one sentence why a text file can't be imported, and what to use instead. */
 export function explainUnsupported(name: string, text: string, isFromFolder: boolean): Problem {
-  const subject = name === "-" ? "The input" : `"${name}"`;
+  const subject = subjectOf(name);
   const nearMiss = findNearMiss(text);
   if (nearMiss !== undefined) {
     const line = createLineCounter(text)(text.search(nearMiss.patterns[0]));

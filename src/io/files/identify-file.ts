@@ -1,6 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
-import type { ParseWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { startsAsJson } from "#src/core/design/file/starts-as-json.ts";
@@ -9,8 +8,8 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { withPlainSpaces } from "#src/core/util/control-chars.ts";
 import { fail } from "#src/core/util/result.ts";
 import { cleanInput } from "../clean-input.ts";
-import { decodeFileText } from "../decode-file-text.ts";
-import { readFromSvg } from "../embedded-design.ts";
+import { decodeFileText, describeUndecodable } from "../decode-file-text.ts";
+import { editableFiles, readFromSvg } from "../embedded-design.ts";
 import { reject } from "../formats/format-reader.ts";
 import { type ReadableFormat, readableFormats } from "../formats/formats.ts";
 import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
@@ -25,7 +24,7 @@ import { hasJourneyBlock, hasRate, isSketch, withoutProse } from "../text-syntax
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
 import { designDescription } from "../text-syntax/parse-pasted-text.ts";
 import { withWording } from "../with-wording.ts";
-import { explainUnsupported, findNearMiss, isLookalike } from "./explain-unsupported.ts";
+import { explainUnsupported, findNearMiss, isLookalike, subjectOf } from "./explain-unsupported.ts";
 
 export interface InputFile {
   /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */
@@ -47,7 +46,8 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
   readonly source: SourceFile | null;
   /** Null for a design, or for a file that has no known format. */
   readonly format: ReadableFormat | null;
-  readonly notes: readonly ParseWarning[];
+  /** True if the file is neither UTF-8 text nor in a known binary format. */
+  readonly isUndecodable?: true;
   /** True for a design file, even a broken one, an image that embeds one, and a sketch. */
   readonly isDesign: boolean;
   /** True for a load test result that the user chose, which `readLoadTest` reads. */
@@ -59,26 +59,30 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
 /** Decodes a file and detects its format from the content. The extension ".line.txt" forces the text syntax. */
 export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {
   const name = baseName(file.path);
-  const binary = (read: DesignReadResult): IdentifiedFile => {
-    // A load test result can be binary, larger than other files, or in an unknown encoding.
-    const isResult =
-      !read.ok &&
-      file.isFromFolder !== true &&
-      (isGatlingBinary(bytes) || isLoadTest(new TextDecoder().decode(bytes.subarray(0, 50_000))));
+  const subject = subjectOf(name);
+  const binary = (read: DesignReadResult, isLoadTest = false): IdentifiedFile => {
+    const isResult = isLoadTest && file.isFromFolder !== true;
     const open = () => (isResult ? rejectLoadTest(name) : read);
-    return { ...file, source: null, format: null, notes: [], isDesign: read.ok, isLoadTest: isResult, open };
+    return { ...file, source: null, format: null, isDesign: read.ok, isLoadTest: isResult, open };
   };
+  if (isGatlingBinary(bytes)) return binary(rejectLoadTest(name), true);
   const tooLarge = checkFileSize(bytes.length);
-  if (tooLarge !== null) return binary(fail([tooLarge]));
+  // A load test result can be larger than other files.
+  if (tooLarge !== null)
+    return binary(fail([tooLarge]), isLoadTest(new TextDecoder().decode(bytes.subarray(0, 50_000))));
   const extracted = pngReader.extractText?.(bytes) ?? null;
-  if (extracted !== null) return identifyText(file, extracted, [], kinds);
+  if (extracted !== null) return identifyText(file, extracted, kinds);
   const image = pngReader.readBytes?.(name, bytes, kinds);
   if (image) return binary(image);
-  const decoded = decodeFileText(bytes);
-  if (!decoded.ok) return binary(reject("syntax", `"${name}" ${decoded.problem.message}`, decoded.problem.expected));
-  const { text, note } = decoded.value;
-  return identifyText(file, cleanInput(text), note === null ? [] : [{ path: "$", message: note }], kinds);
+  const text = decodeFileText(bytes);
+  if (text !== null) return identifyText(file, cleanInput(text), kinds);
+  if (mediaSignature.test(String.fromCharCode(...bytes.subarray(0, 4))))
+    return binary(reject("syntax", `${subject} isn't a text file.`, editableFiles));
+  return { ...binary(fail([describeUndecodable(subject)])), isUndecodable: true };
 }
+
+/** The first bytes of a PDF, GIF, or JPEG file. */
+const mediaSignature = /^(?:%PDF|GIF8|\xff\xd8)/;
 
 const maxSampleLength = 2_000_000;
 
@@ -90,12 +94,7 @@ function withoutCodeFence(text: string): string {
   return opening.replace(/[^\n]/g, "") + text.slice(opening.length, end + 1);
 }
 
-function identifyText(
-  file: Omit<InputFile, "bytes">,
-  raw: string,
-  notes: readonly ParseWarning[],
-  kinds: KindDirectory,
-): IdentifiedFile {
+function identifyText(file: Omit<InputFile, "bytes">, raw: string, kinds: KindDirectory): IdentifiedFile {
   const name = baseName(file.path);
   const text = withoutCodeFence(raw.replace(/\r\n?/g, "\n"));
   // Only JSON and XML are readable at a size that makes detection slow, so the start of other text is enough.
@@ -120,7 +119,7 @@ function identifyText(
     (hasSketch() ? worded(openDetectedText(name, text), () => withoutProse(text).text) : null) ??
     (isTextSyntax ? worded(openText(name, raw), () => raw) : svgReader.readText?.(name, raw, kinds)) ??
     fitted(isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
-  return { ...file, source: { ...file, text }, format, notes, isDesign, isLoadTest: isResult, open };
+  return { ...file, source: { ...file, text }, format, isDesign, isLoadTest: isResult, open };
 }
 
 /** Plain arrows are both D2 and text syntax, so the extension decides unless a request rate shows that it's a sketch. */
@@ -145,7 +144,7 @@ export const needsConversion = (text: string): boolean =>
 function rejectLoadTest(name: string): DesignReadResult {
   return reject(
     "not-allowed",
-    `${name === "-" ? "The input" : `"${name}"`} is a load test result, not a design.`,
+    `${subjectOf(name)} is a load test result, not a design.`,
     'a design. To use the result, run "plimsoll calibrate DESIGN FILE", or drop it on an open design in the editor',
   );
 }

@@ -62,16 +62,36 @@ test("reports a folder's unused formats, and doesn't read fragments of a chart",
   expect(notesOf({ ...folder, "compose.yaml": compose })).toContain("Skipped README.md (Mermaid)");
 });
 
-test("gives the same design for any line ending or encoding, and inside a code fence", () => {
+test("gives the same design for any line ending, with a byte order mark, and inside a code fence", () => {
   const variants = [
     compose.replaceAll("\n", "\r\n"),
     compose.replaceAll("\n", "\r"),
     `\ufeff${compose}`,
     `\`\`\`yaml\n${compose}\`\`\`\n`,
   ];
-  const encoded = [...variants.map((text) => Buffer.from(text)), Buffer.from(`\ufeff${compose}`, "utf16le")];
+  const encoded = variants.map((text) => Buffer.from(text));
   const expected = printDesignFile(open(toFiles({ a: compose })));
   for (const bytes of encoded) expect(printDesignFile(open([{ path: "a", bytes }]))).toBe(expected);
+});
+
+const utf16File = (path: string) => ({ path, bytes: Buffer.from(compose, "utf16le"), isFromFolder: true });
+
+test("rejects a folder if its only source isn't UTF-8", () => {
+  const files = [...toFiles({ "a.txt": "Shopping list" }, true), utf16File("compose.yaml")];
+  expect(() => open(files)).toThrow(/"compose.yaml" isn't UTF-8 text.*save it as UTF-8/);
+});
+
+test("rejects an import if a file that it refers to isn't UTF-8", () => {
+  const readNearby = (path: string) => (path === ".env" ? Buffer.from("CITY=Köln", "latin1") : undefined);
+  expect(openFiles(toFiles({ "compose.yaml": compose }), { readNearby })).toMatchObject({
+    problem: { file: ".env", problems: [{ message: `".env" isn't UTF-8 text.` }] },
+  });
+});
+
+test("names a folder's unused file that isn't UTF-8", () => {
+  const opened = openFiles([...toFiles({ "compose.yaml": compose }, true), utf16File("k8s/api.yaml")], {});
+  const notes = opened.ok ? opened.value.notes.map(({ message }) => message) : [];
+  expect(notes).toContain("Skipped k8s/api.yaml (not UTF-8 text, so save as UTF-8 and import again).");
 });
 
 test("reads a folder's default Compose file and its override, but not a variant or a diagram", () => {

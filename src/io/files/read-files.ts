@@ -100,14 +100,14 @@ function readSelected(selected: readonly IdentifiedFile[], files: readonly Ident
   return [...outcomes, ...unknown.map((file) => toOutcome(file, file.open()))];
 }
 
-function toOutcome({ path, source, notes, isLoadTest }: IdentifiedFile, result: DesignReadResult): ReadOutcome {
+function toOutcome({ path, source, isLoadTest }: IdentifiedFile, result: DesignReadResult): ReadOutcome {
   const isLong = result.ok && (source?.text.length ?? 0) > alwaysSafeLength;
   const read =
     isLong && printDesignFile(result.value).length > limits.textLength
       ? reject("too-large", `"${baseName(path)}" would be too large to reopen after saving.`, "a smaller design")
       : result;
   return read.ok
-    ? { type: "design", path, design: read.value, notes: [...notes, ...(read.notes ?? [])] }
+    ? { type: "design", path, design: read.value, notes: read.notes ?? [] }
     : { type: "error", path, problems: read.problem, ...(isLoadTest && { isLoadTest }) };
 }
 
@@ -116,18 +116,19 @@ function readGraphs(
   all: readonly IdentifiedFile[],
   { readersOf, readNearby, repository, current, page, pageName, profiles = [] }: ReadContext,
 ): ReadOutcome {
-  const provided = new Map(all.map(({ path, source }) => [path, source ?? undefined]));
+  const provided = new Map<string, IdentifiedFile | undefined>(all.map((file) => [file.path, file]));
   const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
   const requested = new Set([...used].map(({ path }) => path));
+  let undecodableInput: IdentifiedFile | undefined;
   const findFile = (read: ReadContext["readNearby"], path: string, isHidden = false): SourceFile | undefined => {
     requested.add(path);
-    if (!provided.has(path)) {
+    const file = provided.getOrInsertComputed(path, () => {
       const bytes = read?.(path);
-      provided.set(path, (bytes && identifyFile({ path, bytes }).source) ?? undefined);
-    }
-    const file = provided.get(path);
-    if (file !== undefined && !isHidden) used.add(file);
-    return file;
+      return bytes && identifyFile({ path, bytes });
+    });
+    if (file?.source && !isHidden) used.add(file.source);
+    if (file?.isUndecodable && !isHidden) undecodableInput ??= file;
+    return file?.source ?? undefined;
   };
   const byFolder = Map.groupBy(all, ({ path }) => folderOf(path));
   const listFolder = (folder: string): readonly string[] => {
@@ -147,6 +148,7 @@ function readGraphs(
     };
     const { readGraph } = readersOf(format);
     const result = graphs.length === 0 ? readNamedPage(readGraph, input, current) : readSafely(readGraph, input);
+    if (undecodableInput) return toOutcome(undecodableInput, undecodableInput.open());
     if (!result.ok) {
       const { message, at, unreadSource } = result.problem;
       const hasAdvice = unreadSource !== undefined;
@@ -155,18 +157,16 @@ function readGraphs(
       const path = at?.file ?? first.path;
       return { type: "error", path, problems: [problem], hasAdvice, ...definedFields({ unreadSource }) };
     }
-    const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
-    graphs.push(withoutCredentials({ ...result.value, warnings: [...notes, ...result.value.warnings] }));
+    graphs.push(withoutCredentials(result.value));
   }
   const [main, ...others] = used;
   const [graph, ...overlays] = graphs;
   if (main === undefined || graph === undefined) throw new Error("A file with a format has no text");
   const formats = [...byFormat.keys()].map(({ folder, title }) => ({ folder, title }));
   const source: ImportSource = { graph, overlays, formats, projectName: all[0]?.projectName, files: [main, ...others] };
-  return {
-    type: "graph",
-    source: withUnreadFiles(main.isFromFolder ? withFolderDetails(source, all) : source, all, requested),
-  };
+  const detailed = main.isFromFolder ? withFolderDetails(source, all) : source;
+  const seen = [...provided.values()].flatMap((file) => file ?? []);
+  return { type: "graph", source: withUnreadFiles(detailed, seen, requested) };
 }
 
 /** Names that mark a file as a description of a system, even if its content has no known format. */
@@ -184,7 +184,8 @@ function withUnreadFiles(
   const unused: SourceFile[] = [];
   for (const file of all) {
     const { path, format, isFromFolder, isDesign, isLoadTest } = file;
-    if (requested.has(path) || isDesign || isLoadTest) continue;
+    if (file.isUndecodable) appendTo(byReason, "not UTF-8 text, so save as UTF-8 and import again", path);
+    if (file.isUndecodable || requested.has(path) || isDesign || isLoadTest) continue;
     const nearMiss = nearMissOf(file);
     const isSource = sourceName.test(baseName(path)) || (!isFromFolder && /\.(?:ya?ml|json)$/.test(path));
     const reason = nearMiss
@@ -286,7 +287,8 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
     sources.find(({ source }) => source && isKustomization(source) && rankEnvironment(source.path) < 0) ??
     (leading?.format?.folder === "hcl" ? leading : sources[0]);
   if (best === undefined) {
-    const designs = files.filter(({ isDesign }) => isDesign);
+    // A file that can't be decoded could be the folder's source.
+    const designs = files.filter(({ isDesign, isUndecodable }) => isDesign || isUndecodable);
     // One error is enough, and the most helpful one is about a file that's nearly readable, such as a Helm chart.
     const nearMiss = files.find(nearMissOf);
     return designs.length > 0 ? designs : [nearMiss ?? files.find((file) => file.open().ok) ?? files[0] ?? []].flat();

@@ -144,7 +144,7 @@ describe("changed files", () => {
         mapCells(csv, ",", (cell) => (cell.startsWith('"') ? cell : `"${localize(cell, "en-US")}"`)),
         `\ufeffsep=,\nLoad test, March 3\n,,,\n${csv}\n,,,\n`,
         csv.replace(/.*/, (header) => header.toUpperCase()).replace(/true|false/g, (word) => word.toUpperCase()),
-        new Uint8Array(Buffer.from(`\ufeff${tabs}`, "utf16le")),
+        encode(`\ufeff${tabs}`),
       ];
       for (const variant of variants) expect(readRun(variant)).toEqual(readRun(csv));
     },
@@ -310,6 +310,8 @@ describe("other input", () => {
     ["metric_name;timestamp;metric_value\nhttp_req_duration;1700000001;245.591.442", /decimals into thousands/],
     [outputs.wrk.repeat(501), /over 500 runs/],
     [Uint8Array.of(0x1f, 0x8b, 8, 0, 0xff), /extract it/],
+    [Buffer.from(outputs.wrk, "utf16le"), /save it as UTF-8/],
+    [Buffer.from(`Köln\n${outputs.jmeterCsv}`, "latin1"), /save it as UTF-8/],
     [new Uint8Array(200_000_001), /over 200 MB/],
   ])("explains why it can't read input %#", (input, message) => {
     expect(errorOf(input)).toMatch(message);

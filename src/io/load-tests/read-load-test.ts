@@ -149,15 +149,12 @@ function readRawRuns(input: Uint8Array | string): readonly (readonly [LoadTestTo
 }
 
 function decode(bytes: Uint8Array): string {
-  const decoded = decodeFileText(bytes);
-  if (decoded.ok) return decoded.value.text;
-  const start = new TextDecoder().decode(bytes.subarray(0, 20_000));
-  // Only labels and messages can have characters in an unknown encoding, so the numbers are still readable.
-  if (detectLayouts(cleanOutput(start)).length > 0) return new TextDecoder().decode(bytes);
+  const text = decodeFileText(bytes);
+  if (text !== null) return text;
   throw new ReadError(
-    /Result.{1,20}Attack/s.test(start)
+    /Result.{1,20}Attack/s.test(String.fromCharCode(...bytes.subarray(0, 20_000)))
       ? 'The file is in vegeta\'s binary format. Convert it with "vegeta report" or "vegeta encode".'
-      : "The file isn't text. If it's compressed, extract it. If it's a spreadsheet, save it as CSV.",
+      : "The file isn't UTF-8 text. If it has another encoding, save it as UTF-8. If it's compressed, extract it. If it's a spreadsheet, save it as CSV.",
   );
 }
 

@@ -85,7 +85,8 @@ export function formatUnsupportedError({ name, type }: File): string {
   if (/hei[cf]/i.test(type) || /\.hei[cf]$/i.test(name)) {
     return `This browser can't display the HEIC photo "${name}". Convert it to JPEG and try again.`;
   }
-  return `This browser can't display "${name}" as an image.`;
+  const advice = type === "image/svg+xml" ? " If it has another encoding, save it as UTF-8." : "";
+  return `This browser can't display "${name}" as an image.${advice}`;
 }
 
 function formatTooLargeError({ width, height, file }: ScaledImage, remainingBytes: number): string {

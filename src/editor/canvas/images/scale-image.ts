@@ -1,6 +1,7 @@
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { decodeFileText } from "#src/io/decode-file-text.ts";
 
 /** A decoded image that can be drawn at any size. Its size is the file's, after EXIF rotation. */
 export interface DecodedImage extends Size {
@@ -19,7 +20,10 @@ export interface ScaledImage extends Size {
  */
 export async function decodeImage(file: File): Promise<DecodedImage | null> {
   try {
-    if (file.type === "image/svg+xml" || file.name.endsWith(".svg")) return await decodeSvg(await file.text());
+    if (file.type === "image/svg+xml" || file.name.endsWith(".svg")) {
+      const text = decodeFileText(await file.bytes());
+      return text === null ? null : await decodeSvg(text);
+    }
     const source = await createImageBitmap(file).catch(() => decodeWithImageElement(URL.createObjectURL(file)));
     const { width, height } = source;
     return { source, width, height, isVector: false, canBeTransparent: file.type !== "image/jpeg" };

@@ -2,6 +2,7 @@ import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
 import { Inflate } from "fflate";
 import { limits } from "#src/core/design/limits.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { decodeFileText } from "../../decode-file-text.ts";
 import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
@@ -95,9 +96,10 @@ function inflate(
   if (content === "") return undefined;
   if (content.startsWith("<")) return parse(content, budget, line);
   const bytes = decompress(fromBase64(content.replace(/\s+/g, "")) ?? new Uint8Array(), budget.chars, Inflate);
-  if (bytes === null) throw errorOnLine("A compressed page is corrupt or expands to more than 20 MB.", line);
-  budget.chars -= bytes.length;
-  return parse(extractImages(decodePercents(new TextDecoder().decode(bytes)), images), budget, line);
+  const text = bytes && decodeFileText(bytes);
+  if (text === null) throw errorOnLine("A compressed page is corrupt or expands to more than 20 MB.", line);
+  budget.chars -= text.length;
+  return parse(extractImages(decodePercents(text), images), budget, line);
 }
 
 function countOf(char: string, text: string): number {

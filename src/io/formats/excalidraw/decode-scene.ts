@@ -1,4 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
+import { decodeFileText } from "../../decode-file-text.ts";
 import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { decompress } from "../../png-design.ts";
 
@@ -11,8 +12,8 @@ export function decodeScene(payload: Uint8Array): string | null {
   for (let start = 0; start < payload.length; start += 4096)
     json += String.fromCharCode(...payload.subarray(start, start + 4096));
   const { encoded, compressed } = asRecord(tryParseJson(json));
-  if (encoded === undefined) return new TextDecoder().decode(payload);
+  if (encoded === undefined) return decodeFileText(payload);
   const bytes = Uint8Array.from(asString(encoded), (char) => char.charCodeAt(0));
   const scene = compressed === true ? decompress(bytes, limits.textLength) : bytes;
-  return scene && new TextDecoder().decode(scene);
+  return scene && decodeFileText(scene);
 }

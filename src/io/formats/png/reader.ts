@@ -1,6 +1,7 @@
 import { Inflate } from "fflate";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { decodeFileText } from "../../decode-file-text.ts";
 import { editableFiles } from "../../embedded-design.ts";
 import { decompress, isPng, readChunks, readFromPng } from "../../png-design.ts";
 import { decodeScene } from "../excalidraw/decode-scene.ts";
@@ -35,7 +36,8 @@ function extractDiagram(png: Uint8Array): string | null {
     if (bytes === null) return null;
     if (!keyword.startsWith("mx")) return decodeScene(bytes);
     // Old versions of draw.io encode the file as form data, in which a plus sign is a space, or encode it twice.
-    const text = new TextDecoder().decode(bytes);
+    const text = decodeFileText(bytes);
+    if (text === null) return null;
     const encoded = text.startsWith("%253C") ? text.replaceAll("%25", "%") : text;
     return encoded.startsWith("%") ? encoded.replaceAll("+", "%20") : encoded;
   }

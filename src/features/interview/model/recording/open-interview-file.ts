@@ -1,7 +1,7 @@
 import type { Problem } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { decodeFileText } from "#src/io/decode-file-text.ts";
+import { decodeFileText, describeUndecodable } from "#src/io/decode-file-text.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import type { Question } from "../questions/question.ts";
 import { readQuestion } from "../questions/read-question.ts";
@@ -10,7 +10,7 @@ import type { Recording } from "./recording.ts";
 
 type InterviewFile = { readonly recording: Recording } | { readonly question: Question };
 
-/** Parses a recording or question file in any encoding that design files support. */
+/** Parses a recording or question file. */
 export function openInterviewFile(bytes: Uint8Array): Result<InterviewFile, readonly Problem[]> {
   const reject = (code: Problem["code"], message: string, expected: string) =>
     fail([{ code, path: "$", message, expected }]);
@@ -20,9 +20,8 @@ export function openInterviewFile(bytes: Uint8Array): Result<InterviewFile, read
       `The file is too large (${bytes.length} bytes).`,
       `at most ${limits.textLength} characters`,
     );
-  const decoded = decodeFileText(bytes);
-  if (!decoded.ok)
-    return reject("syntax", `The file ${decoded.problem.message}`, "a recording or question encoded as UTF-8");
+  const text = decodeFileText(bytes);
+  if (text === null) return fail([describeUndecodable()]);
   const format = detectInterviewFormat(bytes);
   if (format === null)
     return reject(
@@ -31,9 +30,9 @@ export function openInterviewFile(bytes: Uint8Array): Result<InterviewFile, read
       '"format": "plimsoll-interview" or "plimsoll-question"',
     );
   if (format === "question") {
-    const read = readQuestion(decoded.value.text);
+    const read = readQuestion(text);
     return read.ok ? succeed({ question: read.value }) : read;
   }
-  const read = readRecording(decoded.value.text);
+  const read = readRecording(text);
   return read.ok ? succeed({ recording: read.value }) : read;
 }

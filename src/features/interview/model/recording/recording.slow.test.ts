@@ -67,14 +67,11 @@ test("removePrivateEvents strips private data and leaves a valid recording", () 
   expect(readRecording(publicText).ok).toBe(true);
 });
 
-test("a recording parses with a BOM, CRLF, UTF-16, and reordered keys", () => {
+test("a recording parses with a BOM, CRLF, and reordered keys", () => {
   const { format, ...rest } = JSON.parse(text);
   const withBom = `\ufeff${JSON.stringify({ ...rest, format }, null, 2).replaceAll("\n", "\r\n")}`;
-  const utf16 = new Uint8Array(Uint16Array.from(withBom, (char) => char.charCodeAt(0)).buffer);
-  for (const bytes of [new TextEncoder().encode(withBom), utf16]) {
-    const read = openInterviewFile(bytes);
-    expect(read.ok && "recording" in read.value && printRecording(read.value.recording)).toBe(text);
-  }
+  const read = openInterviewFile(new TextEncoder().encode(withBom));
+  expect(read.ok && "recording" in read.value && printRecording(read.value.recording)).toBe(text);
 });
 
 const designEventIndex = complete.events.findIndex((event) => event.type === "design" && event.cause === undefined);
