@@ -1,5 +1,5 @@
 // npm run fidelity: measures each model's accuracy and the differences between the analytic model and the simulation,
-// then regenerates the accuracy tables and public/fidelity.md.
+// then regenerates the accuracy tables and docs/reference/fidelity.md.
 import "./lib/node-version.mjs";
 import { exitWithParent } from "#src/server/startup.mjs";
 import { ensureInstalled } from "./install.mjs";

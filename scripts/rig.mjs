@@ -1,4 +1,5 @@
-// npm run rig [-- CASE …]: measures real HAProxy, nginx, PgBouncer, and Redis on loopback. See tests/rig/README.md.
+// npm run rig [-- CASE …]: measures real HAProxy, nginx, PgBouncer, and Redis on loopback.
+// See docs/reference/measurements.md.
 import "./lib/node-version.mjs";
 import { pathToFileURL } from "node:url";
 import { ensureInstalled } from "./install.mjs";

@@ -55,9 +55,8 @@ function checkTarget(source: SourceLocation, target: ImportTarget): string | nul
   return checkLayers(source, location) ?? checkModules(source, location);
 }
 
-/** The manual shows `docs/`, and the Markdown pages beside the code. */
 function isManualPage({ path }: SourceLocation, target: string): boolean {
-  return path.startsWith("src/editor/manual/") && (target.startsWith("docs/") || target.endsWith(".md"));
+  return path.startsWith("src/editor/manual/") && target.startsWith("docs/");
 }
 
 function extendsPane(source: SourceLocation, target: SourceLocation): boolean {

@@ -14,12 +14,12 @@ import {
   checkGeneratedSections,
   formatTable,
   guides,
+  manualPages,
   readCodeBlocks,
   readText,
   referencePages,
 } from "./pages.ts";
 
-const manualPages = ["docs/README.md", ...guides, ...referencePages, "docs/upgrading.md"];
 const contributorPages = ["docs/architecture.md", "docs/testing.md"];
 
 const countWords = (path: string): number => readText(path).trim().split(/\s+/).length;

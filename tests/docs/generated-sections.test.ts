@@ -3,7 +3,7 @@ import { generateSection } from "./generated-sections.ts";
 import { allPages, checkGeneratedSections } from "./pages.ts";
 
 // The list of shortcuts comes from the running editor, so an e2e test checks it. A slow test checks the measurements.
-const checkedElsewhere = ["docs/README.md", "docs/reference/shortcuts.md", "tests/rig/README.md"];
+const checkedElsewhere = ["docs/README.md", "docs/reference/shortcuts.md", "docs/reference/measurements.md"];
 
 test.each(allPages.filter((page) => !checkedElsewhere.includes(page)))(
   "the generated sections of %s are current",

@@ -26,6 +26,9 @@ const listMarkdown = (folder: string): readonly string[] =>
 
 export const referencePages: readonly string[] = listMarkdown("docs/reference");
 
+/** The pages that the app shows. With README.md, they are the user docs. */
+export const manualPages: readonly string[] = ["docs/README.md", ...guides, ...referencePages, "docs/upgrading.md"];
+
 /** The pages in `docs/`, and the READMEs beside the code and the tests. */
 export const allPages: readonly string[] = [
   ...listMarkdown("docs"),

@@ -84,7 +84,7 @@ test("a review shows the results, next steps, and reference, and replays by keyb
   await pressButton(page, "Open snapshot as new design");
   await expect(designName(page)).toHaveValue("URL shortener, minute 0");
   await expect(components(page)).toHaveCount(2);
-  await page.goto("/#/interviews/first,second");
+  await page.goto("/#/practice");
   await expect(region(page, "Your interviews")).toContainText(/Diagram \d+ of \d+/);
   await expect(region(page, "Suggested question")).toContainText(/(?:You missed|Your design didn't handle) .* in /);
   await region(page, "Your interviews").getByRole("link").press("Enter");

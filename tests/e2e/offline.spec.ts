@@ -93,7 +93,7 @@ test("the editor shares, updates, and works offline under a subpath of a plain s
       await pressButton(page, "Print or save as PDF");
       await expect(page.locator("body")).toHaveAttribute("data-printed", { timeout: 60_000 });
       expect((await readPdf(await page.pdf({ pageRanges: "1" }))).pages[0]).toContain("HAProxy");
-      await page.goto(`${url}index.html#/manual/deploying`);
+      await page.goto(`${url}index.html#/manual/self-hosting`);
       await expect(page.getByRole("heading", { name: "Host the editor" })).toBeVisible();
     });
 

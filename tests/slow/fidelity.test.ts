@@ -6,7 +6,7 @@ import { hardCaseAccuracy, modelAccuracyTable } from "../models/accuracy/publish
 import { solverDifferences } from "../models/accuracy/published/solver-differences.ts";
 
 const tableFile = new URL("../models/accuracy/published/accuracy-table.json", import.meta.url);
-const pageFile = new URL("../../public/fidelity.md", import.meta.url);
+const pageFile = new URL("../../docs/reference/fidelity.md", import.meta.url);
 const measured = measureAccuracy();
 const sections = roundErrors(measured);
 const rows = sections.flatMap((section) => section.rows);

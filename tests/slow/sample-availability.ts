@@ -9,7 +9,7 @@ const biasedProbability = 0.04;
 
 /**
  * Estimates the fraction of a journey's requests that outages fail. Each sample draws the state of every instance that
- * one request meets, and walks the request. It follows "Availability" in src/core/engine/README.md, and uses none of the code
+ * one request meets, and walks the request. It follows "Availability" in docs/reference/models.md, and uses none of the code
  * that computes availability.
  */
 export function sampleUnavailability({ model, resolved }: CompiledDesign, journey: number, samples: number) {

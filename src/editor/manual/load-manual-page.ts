@@ -1,8 +1,13 @@
-import { filesByPage, imageUrlsByPath, type ManualFile, pageNameOf, resolvePath } from "./manual-files.ts";
-import movedRouteTable from "./moved-routes.json" with { type: "json" };
+const pageModules = import.meta.glob<string>(["../../../docs/**/*.md", "!../../../docs/{architecture,testing}.md"], {
+  query: "?raw",
+  import: "default",
+});
 
-/** Maps old pages and sections to their current routes, so that published links keep working. */
-const movedRoutes: ReadonlyMap<string, string> = new Map(Object.entries(movedRouteTable));
+const imageModules = import.meta.glob<string>("../../../docs/images/*", {
+  query: "?url",
+  import: "default",
+  eager: true,
+});
 
 interface ManualImage {
   readonly url: string;
@@ -17,6 +22,31 @@ export interface ManualText {
   readonly anchor?: string | undefined;
 }
 
+const docsFolder = "../../../docs/";
+
+/** Returns the path in `docs/` of the file that `link` points to. */
+const resolvePath = (link: string, fromPath: string): string => new URL(link, `file:///${fromPath}`).pathname.slice(1);
+
+/** Returns a page's name in routes. A reference page has its folder in the name only if a guide has the same file name. */
+export function pageNameOf(path: string): string {
+  const fileName = path.replace("reference/", "");
+  const isGuideName = docsFolder + fileName in pageModules;
+  return (isGuideName ? path.replace("/", "-") : fileName).replace(/\.md$/, "");
+}
+
+const filesByPage = new Map(
+  Object.entries(pageModules).map(([key, load]) => {
+    const path = key.slice(docsFolder.length);
+    return [pageNameOf(path), { path, load }];
+  }),
+);
+
+/** The build writes this file. The app shows it, because browsers download Markdown or not by the host's content type. */
+const licenses = {
+  path: "licenses.md",
+  load: () => fetch("third-party-licences.md").then((response) => response.text()),
+};
+
 /** Returns the anchor that GitHub gives a heading, so that the same links work in the repository and the editor. */
 export function anchorOf(heading: string): string {
   return heading
@@ -24,20 +54,6 @@ export function anchorOf(heading: string): string {
     .replace(/[^\w -]/g, "")
     .replaceAll(" ", "-");
 }
-
-function resolveRoute(route: string): readonly (string | undefined)[] {
-  const [name = "", anchor] = route.split(/[/#]/);
-  const movedSection = movedRoutes.get(`${name}/${anchor}`);
-  if (movedSection !== undefined) return movedSection.split("/");
-  const [page, firstSection] = (movedRoutes.get(name) ?? (name || "README")).split("/");
-  return [page, anchor ?? firstSection];
-}
-
-/** The build writes this file. The app shows it, because browsers download Markdown or not by the host's content type. */
-const licenses: ManualFile = {
-  path: "licenses.md",
-  load: () => fetch("third-party-licences.md").then((response) => response.text()),
-};
 
 function withRouteLinks(markdown: string, path: string): string {
   return markdown.replace(/\]\(([\w./-]+\.md)?(?:#([\w-]+))?\)/g, (_, file: string | undefined, anchor?: string) => {
@@ -52,14 +68,14 @@ function toContent(markdown: string, path: string): ManualText["content"] {
   return withoutMarkers.split(/^(!\[.*\]\(.*\))/m).map((text) => {
     const [, alt, link = ""] = /^!\[(.*)\]\((.*)\)$/.exec(text) ?? [];
     if (alt === undefined) return withRouteLinks(text, path);
-    return { alt, url: imageUrlsByPath.get(resolvePath(link, path)) ?? link };
+    return { alt, url: imageModules[docsFolder + resolvePath(link, path)] ?? link };
   });
 }
 
 /** Loads `PAGE`, `PAGE/ANCHOR`, or `PAGE#ANCHOR`, or the index if `route` is empty. Returns null if the page doesn't exist. */
 export async function loadManualPage(route: string): Promise<ManualText | null> {
-  const [page = "", anchor] = resolveRoute(route);
-  const file = page === "licenses" ? licenses : filesByPage.get(page);
+  const [name, anchor] = route.split(/[/#]/);
+  const file = name === "licenses" ? licenses : filesByPage.get(name || "README");
   if (file === undefined) return null;
   const [, title, body = ""] = /^# (.*?)\r?\n(.*)$/s.exec(await file.load()) ?? [];
   // The development server has no license file, and responds with the app's page.

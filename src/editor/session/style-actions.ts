@@ -106,12 +106,11 @@ export function styleActions(session: Session): readonly Action[] {
   function createAction(key: StyleKey, option: StyleOption): Action {
     const choiceIn = (state: SessionState) => styleChoiceOf(selectedItems(state), key);
     const isOn = (): boolean => choiceIn(session.getState())?.current === option;
-    const formerLabel = option === null ? "Remove highlight" : `Highlight in ${option}`;
     return {
       id: `${key === "color" ? "highlight" : `style-${key.toLowerCase()}`}-${option ?? "none"}`,
       name: changeLabel(key, option),
       group: "edit",
-      keywords: key === "color" ? ["style", "marker", formerLabel] : ["style"],
+      keywords: key === "color" ? ["style", "marker", "highlight"] : ["style"],
       disabledReason: (state) => (choiceIn(state) ? requireEditable(state) : "Select an item that has this style."),
       isOn,
       run: () => styleSelection(session, key, isOn() ? null : option),

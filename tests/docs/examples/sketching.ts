@@ -1,4 +1,3 @@
-import { posix } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { readDesign } from "#src/api/api.ts";
@@ -7,6 +6,7 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { formatRate } from "#src/core/util/format.ts";
+import { anchorOf } from "#src/editor/manual/load-manual-page.ts";
 import { readableFormats } from "#src/io/formats/formats.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { formatCallRates, runExample, type WorkedExamples } from "../example-tables.ts";
@@ -32,16 +32,6 @@ function formatTiles(_: string, page: string): string {
   return formatTable(["Tile", "Value"], rows);
 }
 
-/** The folder of each reader's README, if it isn't the reader's own. An empty name is the folder of all readers. */
-const readmeFolders: Readonly<Record<string, string>> = {
-  hcl: "terraform",
-  excalidraw: "drawio",
-  mermaid: "",
-  plantuml: "",
-  structurizr: "",
-  d2: "",
-};
-
 /** The registry lists a shared extension only once. */
 const sharedExtensions: Readonly<Record<string, readonly string[]>> = {
   kubernetes: [".yaml", ".yml", ".json"],
@@ -55,9 +45,8 @@ const sharedExtensions: Readonly<Record<string, readonly string[]>> = {
 function formatImportFormats(): string {
   const byTitle = [...readableFormats].sort((a, b) => a.title.localeCompare(b.title, "en"));
   const rows = byTitle.map(({ title, folder, fileTypes }) => {
-    const readme = posix.join("../../src/io/formats", readmeFolders[folder] ?? folder, "README.md");
     const extensions = [...fileTypes, ...(sharedExtensions[folder] ?? [])];
-    return [`[${title}](${readme})`, extensions.map(inlineCode).join(", ")];
+    return [`[${title}](import-sources.md#${anchorOf(title)})`, extensions.map(inlineCode).join(", ")];
   });
   return formatTable(["Format", "Extensions"], rows);
 }

@@ -5,7 +5,7 @@ import { compareCase, compareMetrics, measuredCases } from "./compare-case.ts";
 import { formatCpuTimeTable } from "./cpu-time-table.ts";
 import { type CaseResult, formatComparisonTable } from "./format-comparison-table.ts";
 
-/** tests/rig/README.md explains each of these. */
+/** docs/reference/measurements.md explains each of these. */
 const knownMisses: Readonly<Record<string, readonly string[]>> = {
   "haproxy-retry": ["journeys[j].errorRate", "nodes[api].waitMs.mean"],
   "nginx-retry": ["journeys[j].errorRate", "nodes[api].waitMs.mean"],
@@ -40,7 +40,7 @@ test("the docs show the current predictions", () => {
       })),
   );
   const otherResults = results.filter(({ measuredCase }) => !(measuredCase.id in blindPredictions));
-  checkGeneratedSections("tests/rig/README.md", (name) =>
+  checkGeneratedSections("docs/reference/measurements.md", (name) =>
     name === "cpu-times" ? formatCpuTimeTable() : formatComparisonTable(blindResults, otherResults),
   );
 });

@@ -207,7 +207,7 @@ export const knownMisses: Readonly<Record<string, number>> = {
   "size-postgres-large": 0.36,
   // The source uses quorum queues. The sketch doesn't say so, and gets classic queues.
   "size-rabbitmq": 2.59,
-  // The causes of these are in tests/models/README.md.
+  // The causes of these are in docs/reference/measurements.md.
   "cost-academy": 0.68,
   "latency-lambda-graalvm": 4.07,
   "latency-s3": 3.97,

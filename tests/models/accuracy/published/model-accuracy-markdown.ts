@@ -16,7 +16,7 @@ export function renderModelAccuracyMarkdown(
   return [
     "# Model accuracy",
     "",
-    `The test suite measures ${cases} cases in ${rows.length} comparisons. Tests fail if a comparison exceeds its tolerance or if this page is out of date.`,
+    `Look up each formula's error against theory and simulation. The test suite measures ${cases} cases in ${rows.length} comparisons. Tests fail if a comparison exceeds its tolerance or if this page is out of date.`,
     ...sections.flatMap(({ subject, rows: sectionRows }) => [
       "",
       `## ${escapeMarkdown(subject)}`,
