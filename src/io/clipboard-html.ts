@@ -1,4 +1,5 @@
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
+import { decodeFileText } from "./decode-file-text.ts";
 
 const attribute = "data-plimsoll";
 
@@ -8,12 +9,12 @@ const attribute = "data-plimsoll";
  */
 export function toClipboardHtml(nodeData: string, text: string): string {
   const escapedText = text.replace(/[&<>]/g, (char) => `&#${char.charCodeAt(0)};`);
-  return `<pre ${attribute}="${toBase64(new TextEncoder().encode(nodeData))}">${escapedText}</pre>`;
+  return `<pre ${attribute}="${new TextEncoder().encode(nodeData).toBase64()}">${escapedText}</pre>`;
 }
 
 /** Extracts the component data that `toClipboardHtml` embedded. Returns null if it's missing or corrupt. */
 export function readClipboardHtml(html: string): string | null {
   const found = new RegExp(`\\b${attribute}="([A-Za-z0-9+/=]+)"`).exec(html)?.[1];
   const bytes = found === undefined ? null : fromBase64(found);
-  return bytes === null ? null : new TextDecoder().decode(bytes);
+  return bytes && decodeFileText(bytes);
 }

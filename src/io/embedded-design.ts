@@ -1,4 +1,4 @@
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
 import { decodeFileText } from "./decode-file-text.ts";
 
 /**
@@ -28,7 +28,7 @@ export function embedInSvg(svg: string, designFile: string): string {
   const titleEnd = svg.indexOf("</title>");
   if (titleEnd < 0) throw new Error("The SVG has no title element");
   const at = titleEnd + "</title>".length;
-  return `${svg.slice(0, at)}\n${openingTags}${toBase64(new TextEncoder().encode(designFile))}${closingTags}${svg.slice(at)}`;
+  return `${svg.slice(0, at)}\n${openingTags}${new TextEncoder().encode(designFile).toBase64()}${closingTags}${svg.slice(at)}`;
 }
 
 /** Extracts the design file from an SVG. Returns null if it's missing or corrupt. */
@@ -37,6 +37,6 @@ export function readFromSvg(svg: string): string | null {
   if (start < 0) return null;
   const end = svg.indexOf(closingTags, start);
   if (end < 0) return null;
-  const bytes = fromBase64(svg.slice(start + openingTags.length, end).replace(/\s+/g, ""));
+  const bytes = fromBase64(svg.slice(start + openingTags.length, end));
   return bytes && decodeFileText(bytes);
 }

@@ -99,7 +99,7 @@ async function callTool({ handler, writes }: Tool, args: ToolArguments, context:
       JSON.stringify(Object.fromEntries(Object.entries(data).map(([key, value]) => [key, limitList(value)]))),
     );
     const content: CallToolResult["content"] = [{ type: "text", text: summary }];
-    if (png != null) content.push({ type: "image", mimeType: "image/png", data: Buffer.from(png).toString("base64") });
+    if (png != null) content.push({ type: "image", mimeType: "image/png", data: png.toBase64() });
     if (attachment !== undefined) content.push({ type: "text", text: attachment });
     // Some clients show the model only the structured result, so it includes the text.
     return { content, structuredContent: { summary, isTruncated, ...fields } };

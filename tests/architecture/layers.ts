@@ -108,7 +108,16 @@ export const layers: readonly Layer[] = [
     name: "io",
     files: /^src\/io\//,
     mayImport: core,
-    packages: ["@fontsource/inter", "@rgrove/parse-xml", "diff", "fflate", "jsonc-parser", "valibot", "yaml"],
+    packages: [
+      "@fontsource/inter",
+      "@rgrove/parse-xml",
+      "diff",
+      "entities",
+      "fflate",
+      "jsonc-parser",
+      "valibot",
+      "yaml",
+    ],
     isPure: true,
   },
 

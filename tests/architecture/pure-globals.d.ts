@@ -10,9 +10,6 @@ declare class TextDecoder {
   decode(bytes?: ArrayBufferView | ArrayBuffer): string;
 }
 
-/** Decodes Base64 to one character per byte. */
-declare function atob(text: string): string;
-
 declare namespace WebAssembly {
   class Module {
     constructor(bytes: Uint8Array<ArrayBuffer>);

@@ -1,5 +1,5 @@
 import { readImageHeader } from "#src/core/design/image-header.ts";
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
 import { decodeFileText } from "#src/io/decode-file-text.ts";
 import type { ImageToRedraw } from "#src/io/import/original/embedded-images.ts";
 import { svgRenderer } from "./svg-renderer.ts";
@@ -32,7 +32,7 @@ async function redrawImage({ data, side, maxBytes }: ImageToRedraw): Promise<str
     const png = image.asPng();
     image.free();
     rasterizer.free();
-    if (png.length <= maxBytes) return toBase64(png);
+    if (png.length <= maxBytes) return png.toBase64();
   }
   return null;
 }
@@ -45,6 +45,6 @@ function toSvg(data: string): string {
   const { type, width, height } = header;
   if (width * height > maxPixels) return "";
   const size = `width="${width}" height="${height}"`;
-  const href = `data:${type};base64,${toBase64(bytes)}`;
+  const href = `data:${type};base64,${bytes.toBase64()}`;
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="${href}"/></svg>`;
 }

@@ -1,6 +1,5 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { toBase64 } from "#src/core/util/base64.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { jpegBytes, pngBytes, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
@@ -49,8 +48,8 @@ describe("readImageHeader", () => {
         side,
         fc.option(fc.integer({ min: 1, max: 8 }), { nil: undefined }),
         (width, height, orientation) => {
-          expect(readImageHeader(toBase64(pngBytes(width, height)))).toEqual({ type: "image/png", width, height });
-          expect(readImageHeader(toBase64(jpegBytes(width, height, orientation)))).toEqual({
+          expect(readImageHeader(pngBytes(width, height).toBase64())).toEqual({ type: "image/png", width, height });
+          expect(readImageHeader(jpegBytes(width, height, orientation).toBase64())).toEqual({
             type: "image/jpeg",
             width,
             height,
@@ -67,13 +66,13 @@ describe("readImageHeader", () => {
       fc.property(fc.nat(jpeg.length - 1), fc.nat(255), fc.uint8Array({ maxLength: 40 }), (at, byte, tail) => {
         const changed = jpeg.slice();
         changed[at] = byte;
-        readImageHeader(toBase64(changed));
-        readImageHeader(toBase64(Uint8Array.from([0xff, 0xd8, ...tail])));
-        expect(readImageHeader(toBase64(tail))).toBeNull();
+        readImageHeader(changed.toBase64());
+        readImageHeader(Uint8Array.from([0xff, 0xd8, ...tail]).toBase64());
+        expect(readImageHeader(tail.toBase64())).toBeNull();
       }),
       { seed: 5, numRuns: 300 },
     );
-    expect(readImageHeader(toBase64(jpeg.subarray(0, 40)))).toBeNull();
+    expect(readImageHeader(jpeg.subarray(0, 40).toBase64())).toBeNull();
     for (const text of ["", "abc", "data:image/png;base64,", '<svg onload="x">', "iVBORw0KGgo"]) {
       expect(readImageHeader(text)).toBeNull();
     }
@@ -95,7 +94,7 @@ describe("design file with images", () => {
 
   test.each([
     ["invalid base64", { ...testPng(), data: "iVBORw0K!" }, "corrupt or isn't"],
-    ["an SVG", { ...testPng(), data: toBase64(new TextEncoder().encode("<svg><script/></svg>")) }, "isn't a JPEG"],
+    ["an SVG", { ...testPng(), data: new TextEncoder().encode("<svg><script/></svg>").toBase64() }, "isn't a JPEG"],
     ["too many pixels", testJpeg("img1", 1601, 2), "the limit is 1600"],
     ["too many bytes", testPng("img1", 300, 300), "the limit is 300 kB"],
   ])("skips an image with %s, warns, and reads the rest", (_, image, reason) => {

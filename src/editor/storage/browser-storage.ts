@@ -139,8 +139,7 @@ async function requestPersistence(): Promise<StorageHealth["persistence"]> {
 
 /** Returns an unguessable random ID. `randomUUID` isn't available over plain HTTP. */
 export function newId(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(12));
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+  return crypto.getRandomValues(new Uint8Array(12)).toHex();
 }
 
 function getLocalStorage(): (TextStore & WebStore) | null {

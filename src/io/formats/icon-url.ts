@@ -1,7 +1,6 @@
 import { palettes } from "#src/analysis/appearance/palette.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
-import { toBase64 } from "#src/core/util/base64.ts";
 import { type DrawnCard, defineLogos, drawBareLogo, drawTile, xlinkNamespace } from "../svg/draw-tile.ts";
 
 export const imageUrlOf = ({ type, data }: DesignImage): string => `data:${type};base64,${data}`;
@@ -24,5 +23,5 @@ export function iconUrlOf(drawn: DrawnCard, { width, height }: Size, image?: Des
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
   const root = `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} ${size}>`;
   const svg = `${root}<defs>${defineLogos([drawn])}</defs>${icon}</svg>`;
-  return `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(svg))}`;
+  return `data:image/svg+xml;base64,${new TextEncoder().encode(svg).toBase64()}`;
 }

@@ -1,6 +1,6 @@
+import { decodeXML } from "entities/decode";
 import { maxOf, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { decodeEntities } from "../import/decode-entities.ts";
 import { asRecord } from "../import/json-source.ts";
 import { createCaveat, varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { headerlessRows, signatures } from "./detect-load-test.ts";
@@ -110,7 +110,7 @@ export function readJmeterXml(text: string): readonly RawRun[] {
       itemForRun(runs, Math.max(0, run), createRun).add(type, {
         time: toEpochMs(toNumber(values.get("ts"))),
         elapsed: toNumber(values.get("t")),
-        label: decodeEntities(values.get("lb") ?? ""),
+        label: decodeXML(values.get("lb") ?? ""),
         success: values.get("s") ?? "",
         threads: toNumber(values.get("na")),
       });

@@ -1,4 +1,3 @@
-import { toBase64 } from "#src/core/util/base64.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
@@ -38,7 +37,7 @@ async function buildFontFace(body: string, weight: 400 | 600): Promise<string> {
   const font = subsetFont(await loadInterFiles(weight), body.replace(/<metadata>.*?<\/metadata>/gs, ""));
   return font === null
     ? ""
-    : `@font-face{font-family:Inter;font-weight:${weight};src:url(data:font/woff;base64,${toBase64(font)}) format("woff")}`;
+    : `@font-face{font-family:Inter;font-weight:${weight};src:url(data:font/woff;base64,${font.toBase64()}) format("woff")}`;
 }
 
 function renderBlocks(blocks: Blocks): string {

@@ -95,12 +95,7 @@ export function unpackDesign(payload: string, kinds: KindDirectory): Result<Desi
     return fail("This link was created by a newer version of Plimsoll.");
   // Email clients wrap long lines, and chat apps include a trailing period in the link.
   const [text = ""] = /^[\w-]*/.exec(data.slice(encodingPrefix.length).replace(/%(?:25)*(?:20|0[AD])|\s/gi, "")) ?? [];
-  const packed = fromBase64(
-    text
-      .replaceAll("-", "+")
-      .replaceAll("_", "/")
-      .padEnd(Math.ceil(text.length / 4) * 4, "="),
-  );
+  const packed = fromBase64(text, { alphabet: "base64url" });
   const bytes = packed === null ? null : decompress(packed, maxBytes, Inflate);
   if (bytes === null)
     return fail("This link is truncated, or its design is larger than 5 MB. Ask the sender for the design file.");

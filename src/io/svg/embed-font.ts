@@ -1,8 +1,7 @@
-import { toBase64 } from "#src/core/util/base64.ts";
+import { decodeXML } from "entities/decode";
 import { unique } from "#src/core/util/collections.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
-import { decodeEntities } from "../import/decode-entities.ts";
 
 /** A unique family name, so that an inlined SVG doesn't override the host page's Inter font. */
 const family = "Plimsoll Inter";
@@ -43,7 +42,7 @@ async function loadFontFace(weight: 400 | 600, chars: string): Promise<string> {
 function fontFace(weight: 400 | 600, chars: string, files: readonly Uint8Array[]): string {
   const font = subsetFont(files, chars);
   if (font === null) return "";
-  return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff;base64,${toBase64(font)}) format("woff")}`;
+  return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff;base64,${font.toBase64()}) format("woff")}`;
 }
 
 async function embedFaces(svg: string, faceOf: typeof loadFontFace): Promise<string> {
@@ -59,7 +58,7 @@ function withFaces(svg: string, faces: readonly string[]): string {
 /** Returns the distinct characters that an SVG uses at one font weight. */
 function findUsedChars(svg: string, weight: 400 | 600): string {
   const texts = [...svg.matchAll(/<text ([^>]*)>([^<]*)<\/text>/g)].flatMap(([, attributes = "", content = ""]) =>
-    attributes.includes('font-weight="600"') === (weight === 600) ? decodeEntities(content) : [],
+    attributes.includes('font-weight="600"') === (weight === 600) ? decodeXML(content) : [],
   );
   return unique(texts.join("")).join("");
 }

@@ -1,7 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignImage } from "#src/core/design/image-header.ts";
-import { toBase64 } from "#src/core/util/base64.ts";
 
 /** Small, valid image files that are encoded without a library. */
 
@@ -108,11 +107,11 @@ function concatBytes(chunks: readonly (readonly number[] | Uint8Array)[]): Uint8
 }
 
 export function testPng(id = "img1", width = 4, height = 3, shade = 40): DesignImage {
-  return { id, type: "image/png", width, height, data: toBase64(pngBytes(width, height, [shade, 90, 200, 255])) };
+  return { id, type: "image/png", width, height, data: pngBytes(width, height, [shade, 90, 200, 255]).toBase64() };
 }
 
 export function testJpeg(id = "photo", width = 16, height = 9): DesignImage {
-  return { id, type: "image/jpeg", width, height, data: toBase64(jpegBytes(width, height)) };
+  return { id, type: "image/jpeg", width, height, data: jpegBytes(width, height).toBase64() };
 }
 
 export function designWithImages(...images: readonly DesignImage[]): Design {

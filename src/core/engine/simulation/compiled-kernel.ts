@@ -40,7 +40,7 @@ const startScript: KernelRunFactory = (plan) => new ScriptRun(plan);
 function loadKernelModule(): WebAssembly.Module | null {
   if (kernelBinary.base64 === "") return null;
   try {
-    return new WebAssembly.Module(Uint8Array.from(atob(kernelBinary.base64), (char) => char.charCodeAt(0)));
+    return new WebAssembly.Module(Uint8Array.fromBase64(kernelBinary.base64));
   } catch {
     // A content security policy can block WebAssembly. The JavaScript kernel is slower but gives identical results.
     return null;

@@ -6,7 +6,6 @@ import type { DesignImage } from "#src/core/design/image-header.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
 import { formatImageSize, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { toBase64 } from "#src/core/util/base64.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { editableFiles, generatorBytes, isExportedImage } from "#src/io/embedded-design.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
@@ -105,7 +104,7 @@ async function insertImage(
   { label, first }: { readonly label: string; readonly first: string | undefined },
 ): Promise<string | null> {
   const { session, view } = tools;
-  const data = toBase64(new Uint8Array(await file.arrayBuffer()));
+  const data = (await file.bytes()).toBase64();
   const header = readImageHeader(data);
   if (header === null) throw new Error("The browser couldn't encode the image.");
   const design = session.getDiagram();

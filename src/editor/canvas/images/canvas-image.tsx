@@ -18,7 +18,7 @@ function objectUrlOf(image: DesignImage): string | null {
   if (cached !== undefined) return cached;
   const bytes = fromBase64(image.data);
   if (bytes === null) return null;
-  const url = URL.createObjectURL(new Blob([new Uint8Array(bytes)], { type: image.type }));
+  const url = URL.createObjectURL(new Blob([bytes], { type: image.type }));
   objectUrls.set(image, url);
   urlCleanup.register(image, url);
   return url;

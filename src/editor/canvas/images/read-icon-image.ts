@@ -1,6 +1,6 @@
 import type { DesignImage } from "#src/core/design/image-header.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
 import type { ImageToRedraw } from "#src/io/import/original/embedded-images.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import { formatUnsupportedError } from "./add-images.ts";
@@ -33,7 +33,7 @@ async function redrawImage(
   try {
     const image = prepare?.(sized, side) ?? sized;
     const scaled = await shrinkImage(image, await scaleImage(image, side, maxBytes), maxBytes);
-    const data = toBase64(new Uint8Array(await scaled.file.arrayBuffer()));
+    const data = (await scaled.file.bytes()).toBase64();
     const header = readImageHeader(data);
     return header === null ? formatUnsupportedError(file) : { id: "icon", ...header, data };
   } catch {
@@ -44,7 +44,7 @@ async function redrawImage(
 
 /** Redraws an image of an imported drawing. Returns the file in base64, or null. */
 export async function redrawEmbeddedImage({ data, side, maxBytes }: ImageToRedraw): Promise<string | null> {
-  const bytes = Uint8Array.from(fromBase64(data) ?? []);
+  const bytes = fromBase64(data) ?? new Uint8Array();
   // Browsers detect every other format from its content.
   const isSvg = /^\s*</.test(new TextDecoder().decode(bytes.subarray(0, 100)));
   const file = new File([bytes], "image", { type: isSvg ? "image/svg+xml" : "" });

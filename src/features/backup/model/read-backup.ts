@@ -9,7 +9,6 @@ import { imageTypes } from "#src/core/design/image-header.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { designName } from "#src/core/design/names.ts";
-import { toBase64 } from "#src/core/util/base64.ts";
 import { descending, sumBy } from "#src/core/util/collections.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -144,7 +143,7 @@ function readVersionImages(
     ),
   );
   const files = names.size === 0 ? [] : readZipFiles(bytes, new Set(names.keys()));
-  return new Map(files.map(([file, content]) => [names.get(file) ?? file, toBase64(content)]));
+  return new Map(files.map(([file, content]) => [names.get(file) ?? file, content.toBase64()]));
 }
 
 function toReadableDesign(design: StoredDesign, kinds: KindDirectory): Result<ReadableDesign, readonly Problem[]> {

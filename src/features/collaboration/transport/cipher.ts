@@ -35,7 +35,7 @@ export interface Cipher {
 
 /** `keyText` is 43 base64url characters. */
 export function createCipher(keyText: string): Cipher {
-  const raw = new Uint8Array(fromBase64(`${keyText.replaceAll("-", "+").replaceAll("_", "/")}=`) ?? []);
+  const raw = fromBase64(keyText, { alphabet: "base64url" }) ?? new Uint8Array();
   const key = crypto.subtle.importKey("raw", raw, "AES-GCM", false, ["encrypt", "decrypt"]);
   const gcmParams = (iv: Bytes, context: string) => ({ name: "AES-GCM", iv, additionalData: utf8(context) });
   return {

@@ -1,4 +1,4 @@
-import { decodeEntities } from "../../import/decode-entities.ts";
+import { decodeHTMLStrict } from "entities/decode";
 import { removeCredentials } from "../../import/remove-credentials.ts";
 
 /** The rest of a longer label is dropped. */
@@ -43,8 +43,9 @@ export function removeQuotes(text: string): string {
 
 /** Mermaid also accepts "#quot;", "#40;", and "&#40", but "Worker #12" isn't an entity. */
 function decodeMermaidEntities(text: string): string {
-  return text.replace(/&#\d{2,7};?|#\d{2,7};|[&#][a-z]{2,6};/gi, (entity) => {
-    const char = decodeEntities(entity.replace(/^(?:&|#(?!\d))?([^;]+);?/, "&$1;"));
+  return text.replace(/&#\d{2,7};?|#\d{2,7};|[&#][a-z][a-z\d]{1,30};/gi, (entity) => {
+    const char = decodeHTMLStrict(entity.replace(/^(?:&|#(?!\d))?([^;]+);?/, "&$1;"));
+    if (char === "\u00a0") return " ";
     return /^[^\p{Cc}]$/u.test(char) ? char : entity;
   });
 }

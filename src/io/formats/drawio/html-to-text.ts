@@ -1,6 +1,6 @@
+import { decodeHTMLStrict } from "entities/decode";
 import { addTo, definedFields } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { decodeEntities } from "../../import/decode-entities.ts";
 import { toFontSize } from "../drawing/drawn-style.ts";
 import { toExactColor } from "../drawing/exact-color.ts";
 
@@ -118,7 +118,7 @@ export function readHtmlLabel(html: string, baseFont: Font): Label {
       if (slash && tag !== "br") closeElement(open, tag);
       else openElement(open, parent, tag, attributes);
     } else if (parent.tag !== "style" && parent.tag !== "script") {
-      const words = decodeEntities(token);
+      const words = decodeHTMLStrict(token.replaceAll("&nbsp;", " "));
       const isBlank = words.trim() === "";
       const isSkipped = isBlank && (breaks > 0 || lines.length === 0);
       if (!isSkipped && prefix.trim() !== "") parent.children.push(toMarker(prefix, open, font));
@@ -157,7 +157,7 @@ function closeElement(open: LabelElement[], tag: string): void {
 function parseProperties(attributes: string): Properties {
   const properties = new Map<string, string>();
   for (const [, name = "", quoted, other, bare] of attributes.matchAll(/\s([\w-]+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g))
-    properties.set(name.toLowerCase(), decodeEntities(quoted ?? other ?? bare ?? ""));
+    properties.set(name.toLowerCase(), decodeHTMLStrict(quoted ?? other ?? bare ?? ""));
   for (const declaration of properties.get("style")?.split(";") ?? []) {
     const [name = "", value = ""] = declaration.split(":", 2).map((half) => half.trim());
     if (value !== "" && value !== "inherit") properties.set(name.toLowerCase(), value);

@@ -1,6 +1,6 @@
 import type { XmlElement } from "@rgrove/parse-xml";
+import { decodeHTMLStrict } from "entities/decode";
 import { keyBy } from "#src/core/util/collections.ts";
-import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, tryParseJson } from "../../import/json-source.ts";
 import { type LabelElement, type LabelLine, readHtmlLabel, readPlainLabel, toParagraphs } from "./html-to-text.ts";
 import { fromNoteHtml } from "./note-html.ts";
@@ -87,7 +87,7 @@ function parseCell(element: XmlElement, lineageOf: LineageOf, pageName: string):
     label: htmlText === false ? plainText : htmlText,
     labelLines,
     labelRoot,
-    link: link ?? (linkInLabel && decodeEntities(linkInLabel)),
+    link: link ?? (linkInLabel && decodeHTMLStrict(linkInLabel)),
     hasImageInLabel: isHtml && filled.includes("<img"),
     record,
     geometry: childrenOf(cell, "mxGeometry")[0],

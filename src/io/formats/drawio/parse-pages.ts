@@ -1,9 +1,9 @@
 import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
+import { decodeHTMLStrict } from "entities/decode";
 import { Inflate } from "fflate";
 import { limits } from "#src/core/design/limits.ts";
-import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
 import { decodeFileText } from "../../decode-file-text.ts";
-import { decodeEntities } from "../../import/decode-entities.ts";
 import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
 import { errorOnLine } from "../../import/read-error.ts";
@@ -65,7 +65,7 @@ function findEmbeddedXml(text: string): { readonly xml: string; readonly line: n
   if (match === null || /<mx(?:file|GraphModel)\b/.test(text.slice(0, match.index))) return null;
   const start = match.index + match[0].length;
   const end = text.indexOf(match[2] ?? '"', start);
-  const value = decodeEntities(text.slice(start, end < 0 ? text.length : end));
+  const value = decodeHTMLStrict(text.slice(start, end < 0 ? text.length : end));
   const xml = match[1] === undefined ? value : asString(asRecord(tryParseJson(value))["xml"]);
   return { xml: xml.startsWith("%3C") ? decodePercents(xml) : xml, line: createLineCounter(text)(start) };
 }
@@ -81,7 +81,7 @@ function decodePercents(text: string): string {
 /** Embedded images can be most of a file, and parsing them is slow. */
 function extractImages(xml: string, images: string[]): string {
   return xml.replace(/image=data:image\/[a-z+]+,(%3C[^;"]*|[\w+/=%]{60}[\w+/=%]*)/g, (_, data: string) => {
-    const base64 = data.startsWith("%3C") ? toBase64(new TextEncoder().encode(decodePercents(data))) : data;
+    const base64 = data.startsWith("%3C") ? new TextEncoder().encode(decodePercents(data)).toBase64() : data;
     return `image=data:${images.push(base64) - 1}`;
   });
 }
@@ -95,7 +95,7 @@ function inflate(
   const content = base64.trim();
   if (content === "") return undefined;
   if (content.startsWith("<")) return parse(content, budget, line);
-  const bytes = decompress(fromBase64(content.replace(/\s+/g, "")) ?? new Uint8Array(), budget.chars, Inflate);
+  const bytes = decompress(fromBase64(content) ?? new Uint8Array(), budget.chars, Inflate);
   const text = bytes && decodeFileText(bytes);
   if (text === null) throw errorOnLine("A compressed page is corrupt or expands to more than 20 MB.", line);
   budget.chars -= text.length;

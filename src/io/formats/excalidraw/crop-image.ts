@@ -1,4 +1,3 @@
-import { toBase64 } from "#src/core/util/base64.ts";
 import { asRecord } from "../../import/json-source.ts";
 import { toCoordinate } from "../drawing/drawing.ts";
 
@@ -11,5 +10,5 @@ export function cropImage(url: string, crop: unknown): string | undefined {
   const area = `width="${width}" height="${height}" viewBox="${read("x")} ${read("y")} ${width} ${height}"`;
   const size = `width="${read("naturalWidth")}" height="${read("naturalHeight")}"`;
   const image = `<image ${size} preserveAspectRatio="none" href="${url}"/>`;
-  return toBase64(new TextEncoder().encode(`<svg xmlns="http://www.w3.org/2000/svg" ${area}>${image}</svg>`));
+  return new TextEncoder().encode(`<svg xmlns="http://www.w3.org/2000/svg" ${area}>${image}</svg>`).toBase64();
 }

@@ -1,6 +1,8 @@
 import { prefer } from "#src/analysis/inference/find-missing-calls.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
 import { definedFields, excluding, unique } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { decodeFileText } from "../../decode-file-text.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import {
   collect,
@@ -131,12 +133,9 @@ function readData(resource: Resource | undefined): ReadonlyMap<string, SourceTex
 }
 
 function decodeBase64(text: string): string {
-  try {
-    return atob(text).trim();
-  } catch {
-    // A placeholder such as "<password>" isn't Base64.
-    return "";
-  }
+  // A placeholder such as "<password>" isn't Base64.
+  const bytes = fromBase64(text);
+  return (bytes && decodeFileText(bytes)?.trim()) ?? "";
 }
 
 function readConfigs(pod: OptionalNode, { namespace, node }: Resource, manifests: Manifests): SourceText[] {

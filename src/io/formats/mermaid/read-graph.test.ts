@@ -24,6 +24,7 @@ const flowchart = (body: string): string => `flowchart LR\n${body}`;
 describe("flowchart", () => {
   test.each([
     ["A-->B", ["A → B"]],
+    ["a[Caf&eacute;&nbsp;API] --> b[(Orders #rarr; DB &frac12;)]", ["Café API → Orders → DB ½"]],
     ["a & b --> c & d", ["a → c", "a → d", "b → c", "b → d"]],
     ["a -->|GET /seats| b -- two words --> c", ["a → b: GET /seats", "b → c: two words"]],
     ['a -->|"x | y"| b -- "one -- two" --> c', ["a → b: x | y", "b → c: one -- two"]],

@@ -141,6 +141,6 @@ function normalize(text: string): string {
 
 /** Launch templates and Azure machines store their startup scripts as base64. */
 function decode(path: string, value: string): string {
-  const bytes = /^(?:user_data|custom_data)/.test(path) && fromBase64(value);
+  const bytes = /^(?:user_data|custom_data)/.test(path) && fromBase64(value, { lastChunkHandling: "strict" });
   return bytes ? new TextDecoder().decode(bytes) : value;
 }
