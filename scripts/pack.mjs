@@ -1,7 +1,7 @@
 // Builds the npm package: the editor in dist/editor, and the CLI and library in dist/node. npm runs this script before
 // packing, which includes installs from a Git URL.
 import "./lib/node-version.mjs";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { ensureInstalled } from "./install.mjs";
 import { buildForNode } from "./lib/bundle.mjs";
@@ -27,8 +27,6 @@ await build({
 rmSync(folder, { recursive: true, force: true });
 const entries = { plimsoll: "src/cli/main.ts", api: "src/api/api.ts" };
 await buildForNode(entries, folder, true);
-const declarations = [
-  "types",
-  ...["result", "data", "plan", "likely", "calibration", "what-if"].map((name) => `${name}-types`),
-].map((name) => readFileSync(join(root, `src/api/${name}.ts`), "utf8"));
+const typeFiles = globSync("src/api/*types.ts", { cwd: root }).sort();
+const declarations = typeFiles.map((file) => readFileSync(join(root, file), "utf8"));
 writeFileSync(join(folder, "api.d.ts"), declarations.join("\n").replace(/^(?:import|export) type [{*][^;]*;\n/gm, ""));

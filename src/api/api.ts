@@ -1,7 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { fitRates } from "#src/analysis/editing/rates/fit-rates.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference/current-products.ts";
-import { simulationResultsJson } from "#src/analysis/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
 import { computeScalingPlan } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
@@ -16,23 +15,26 @@ import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { embedFontFrom } from "#src/io/svg/embed-font.ts";
 import { templates as allTemplates } from "#src/io/templates/templates.ts";
-import { analysisJson } from "./analysis-json.ts";
 import { answerDesign, withOutages } from "./answer-design.ts";
 import { calibrateDesign, readRuns } from "./calibrate-design.ts";
 import { compareVersions } from "./compare-versions.ts";
 import { DesignError as Refusal, throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import { drawDesign } from "./draw-design.ts";
 import { editDesign } from "./edit-design.ts";
+import { analysisJson } from "./json/analysis-json.ts";
+import { calibrationJson, loadTestJson } from "./json/calibration-json.ts";
+import { catalogJson } from "./json/catalog-json.ts";
+import { planJson, scalingStepsJson } from "./json/plan-json.ts";
+import { simulationJson } from "./json/simulation-json.ts";
+import { outagesJson } from "./json/what-if-json.ts";
 import { checkOptions, isIsoDate, today, toOpenOptions } from "./options.ts";
-import { outagesJson } from "./outages-json.ts";
 import { hasQuestion } from "./parse-question.ts";
 import { prepareWithScenario } from "./prepare.ts";
 import { printDesign } from "./print-design.ts";
 import { recordReadWarnings } from "./read-warnings.ts";
-import { planFormat, reportContextOf, whatIfHeader } from "./results.ts";
-import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
+import { reportContextOf } from "./results.ts";
+import { checkScalingLoad } from "./scaling-summary.ts";
 import { originOf, selectProposal } from "./select-proposal.ts";
-import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
 import { solvedStateOf } from "./solved-state.ts";
 import type * as Promised from "./types.ts";
@@ -78,18 +80,15 @@ export const edit: typeof Promised.edit = (file, options = {}) => {
 export const compare: typeof Promised.compare = (before, after, options = {}) =>
   compareVersions(validateInput(before, options), validateInput(after, options), options);
 
-export const simulate: typeof Promised.simulate = async (file, options = {}) => {
-  const result = await simulateDesign(selectDesign(file, options), options);
-  return JSON.parse(simulationResultsJson(result.report satisfies Promised.Simulation, result.comparison));
-};
+export const simulate: typeof Promised.simulate = async (file, options = {}) =>
+  simulationJson(await simulateDesign(selectDesign(file, options), options));
 
 export const whatIf: typeof Promised.whatIf = (file, options = {}) => {
   const design = selectDesign(file, options);
   if (hasQuestion(options)) return runToEnd(withOutages(runToEnd(answerDesign(design, options)), options));
   const { load = 1, scenario, first = Number.POSITIVE_INFINITY } = options;
   const prepared = unwrapOrThrow(prepareWithScenario(design, scenario));
-  const outages = consequencesOf(prepared, catalog, { load, first, withSpared: true });
-  return { ...whatIfHeader(design), ...outagesJson(prepared, outages) };
+  return outagesJson(design, consequencesOf(prepared, catalog, { load, first }));
 };
 
 export function plan(
@@ -102,20 +101,18 @@ export function plan(file: Promised.Design, { steps = false, ...options }: Promi
   const design = selectDesign(file, options);
   if (steps) checkScalingLoad(options);
   const scaling = steps ? unwrapOrThrow(computeScalingPlan(design, catalog, options)) : null;
-  return {
-    ...planFormat,
-    ...unwrapOrThrow(computeInstancePlan(design, catalog, { ...options, ...(scaling && { load: scaling.load }) })),
-    ...(scaling && scalingFieldsOf(scaling)),
-  };
+  const instances = computeInstancePlan(design, catalog, { ...options, ...(scaling && { load: scaling.load }) });
+  return { ...planJson(unwrapOrThrow(instances)), ...(scaling && scalingStepsJson(scaling)) };
 }
 
 export const calibrate: typeof Promised.calibrate = (file, { results = {}, ...options } = {}) => {
   const readings = Object.entries(results).flatMap(([name, content]) => readRuns(name, content));
   const { report: calibration, design } = calibrateDesign(validateInput(file, options), readings, options);
-  return { ...calibration, design: JSON.parse(printDesign(design)) };
+  return { ...calibrationJson(calibration), design: JSON.parse(printDesign(design)) };
 };
 
-export const readLoadTest: typeof Promised.readLoadTest = (content) => readRuns("$", content).map(({ run }) => run);
+export const readLoadTest: typeof Promised.readLoadTest = (content) =>
+  readRuns("$", content).map(({ run }) => loadTestJson(run));
 
 export const report: typeof Promised.report = async (
   file,
@@ -133,7 +130,7 @@ export const report: typeof Promised.report = async (
 export const draw: typeof Promised.draw = (file, options = {}) =>
   embedFontFrom(drawDesign(selectDesign(file, options), options), readInterFiles);
 
-export const kinds: typeof Promised.kinds = () => structuredClone([...catalog.values()].map(serializeKind));
+export const kinds: typeof Promised.kinds = () => structuredClone(catalogJson().kinds);
 
 export const templates: typeof Promised.templates = () =>
   Promise.all(allTemplates.map(async ({ id, title, load }) => ({ id, title, design: readDesign(await load()) })));

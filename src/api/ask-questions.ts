@@ -9,9 +9,15 @@ import { questionsOf } from "#src/io/design-questions.ts";
 import type { Question } from "./types.ts";
 
 export function askQuestions(state: SolvedState, { inputs }: Pick<LikelyRanges, "inputs">): readonly Question[] {
-  return questionsOf(state, inputs).map(
-    ({ reason: _reason, other: _other, choices: _choices, ...question }) => question,
-  );
+  return questionsOf(state, inputs).map(({ id, type, question, nodes, edges, answers, template }) => ({
+    id,
+    type,
+    question,
+    nodes,
+    edges,
+    answers,
+    template,
+  }));
 }
 
 /** Formats questions as plain text for the CLI and the MCP server. */

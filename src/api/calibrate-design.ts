@@ -17,10 +17,7 @@ import { throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import type { CalibrateOptions } from "./types.ts";
 
 export interface CalibrationReport extends Calibration {
-  readonly format: "plimsoll-calibration";
-  readonly version: 1;
   readonly unread?: Unread;
-  readonly readings: readonly NamedRun[];
   /** The files' caveats, each prefixed with its file's name. */
   readonly caveats: readonly string[];
 }
@@ -58,14 +55,7 @@ export function calibrateDesign(
   const caveats = readings.flatMap(({ file, run }) => caveatsOf(run, endpoint).map((caveat) => `${file}: ${caveat}`));
   return {
     design: result.design,
-    report: {
-      format: "plimsoll-calibration",
-      version: 1,
-      ...unreadField(design),
-      ...result.calibration,
-      readings,
-      caveats: unique(caveats),
-    },
+    report: { ...unreadField(design), ...result.calibration, caveats: unique(caveats) },
   };
 }
 

@@ -1,6 +1,6 @@
-// The public API's calibration results. This file ships in the type declarations with result-types.ts.
+// The public API's calibration results.
 
-import type { MeasurementComparison, Verdict } from "./result-types.ts";
+import type { Verdict } from "./result-types.ts";
 
 /** `refusals` are conclusions that the data can't support, and `caveats` come from the files. */
 export interface Calibration extends Readonly<Record<"refusals" | "notes" | "caveats", readonly string[]>> {
@@ -14,6 +14,22 @@ export interface Calibration extends Readonly<Record<"refusals" | "notes" | "cav
   readonly changes: readonly Readonly<{ node: string; setting: string; value: unknown; status: string | null }>[];
   readonly before: readonly MeasurementComparison[];
   readonly after: readonly MeasurementComparison[];
+}
+
+export interface MeasurementComparison {
+  readonly target: { readonly type: "component" | "journey"; readonly id: string };
+  /** As in a design file. */
+  readonly measurement: object;
+  /** `predicted` is null if the design is overloaded at that load. `difference` is predicted / measured − 1. */
+  readonly metrics: readonly Readonly<
+    { metric: string; measured: number } & Record<"predicted" | "difference", number | null>
+  >[];
+}
+
+export interface Readings {
+  readonly format: "plimsoll-readings";
+  readonly version: 1;
+  readonly readings: readonly Readonly<{ file: string; run: LoadTestRun }>[];
 }
 
 /** Null means that the file doesn't have the value. */

@@ -1,10 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { compareDesigns, describeChanges } from "#src/analysis/comparison/compare-designs.ts";
-import type { MetricComparison } from "#src/analysis/comparison/metric-comparison.ts";
 import { isUnusedEdge } from "#src/analysis/metrics/edge-uses.ts";
 import { withoutProposals } from "#src/analysis/proposals/apply-proposal.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { connectionName } from "#src/core/design/names.ts";
 import type { Proposal } from "#src/core/design/proposals/proposal.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -32,11 +31,11 @@ export function compareVersions(earlier: Design, later: Design, options: Compare
     passed: after.report.verdict.passed,
     isRegression: isRegression(before, after),
     changes: changes.map(({ changeType, text }) => ({ type: changeType, text })),
-    metrics: metrics.map(({ verdict, ...row }) => ({
-      name: releasedNameOf(row, compared),
+    metrics: metrics.map((row) => ({
+      name: row.note === null ? row.name : `${row.name} (${row.note})`,
       before: row.before.unavailableReason ?? row.before.text,
       after: row.after.unavailableReason ?? row.after.text,
-      verdict,
+      verdict: row.verdict,
     })),
     warnings: [
       ...compared.warnings,
@@ -45,16 +44,6 @@ export function compareVersions(earlier: Design, later: Design, options: Compare
     ],
     markdown: writeMarkdown({ ...document, blocks }),
   };
-}
-
-/** Scripts find a journey's row by its stored name, so the JSON doesn't use its label. */
-function releasedNameOf(
-  { metric, name, note: shownNote, releasedNote: note = shownNote }: Omit<MetricComparison, "verdict">,
-  { before, after }: Readonly<Record<"before" | "after", Design>>,
-): string {
-  const id = metric.of === "journey" ? metric.id : null;
-  const subject = id === null ? name : journeyName(after.journeys.has(id) ? after : before, id);
-  return note === null ? subject : `${subject} (${note})`;
 }
 
 /** Returns the new and edited proposals of `later`. Returns none if the current design changed too. */

@@ -1,4 +1,4 @@
-// The public API's results about data. This file ships in the type declarations with result-types.ts.
+// The public API's results about data.
 
 export interface DataResults {
   /** Absent if the design has no entities. */
@@ -19,6 +19,28 @@ export interface DataResults {
     readonly staleness: Staleness;
     readonly stalestNode: string | null;
   }[];
+  /** `copies` counts the replicas of each record, including the primary and its standbys. */
+  readonly stores: readonly Readonly<{ node: string; copies: number }>[];
+  /** `node` is the router or the sharded store. If callers connect to drawn shards directly, it's the first of them. */
+  readonly sharding: readonly Readonly<{ node: string; perShard: readonly Shard[] }>[];
+}
+
+/** One shard, or `count` consecutive shards that each have these metrics. */
+export interface Shard {
+  /** The component that contains the shard's primary. `index` is the shard's position in it, from 0. */
+  readonly node: string;
+  readonly index: number;
+  readonly count: number;
+  /** Utilization of the primary, or null while it's down. */
+  readonly utilization: number | null;
+  readonly replicas: number;
+  /** Utilization of the busiest replica, or null if none is up. */
+  readonly replicaUtilization: number | null;
+  /** p99 lag of the slowest replica. Null without replicas or writes, or if a replica is overloaded. */
+  readonly replicationLagMs: number | null;
+  /** Time until a standby or replica is promoted, or null if there's none. */
+  readonly failoverMs: number | null;
+  readonly monthlyCost: number | null;
 }
 
 export interface AnalyzedEntity {

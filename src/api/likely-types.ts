@@ -1,4 +1,4 @@
-// The public API's likely ranges and questions. This file ships in the type declarations with result-types.ts.
+// The public API's likely ranges and questions.
 
 export interface LikelyRanges {
   /** Max throughput without scaling, in req/s: the limit of the current instance counts. */
@@ -50,6 +50,18 @@ export interface LikelyRanges {
 
 /** The 10th and 90th percentiles, widened to include the central value. Null if there is no range. */
 export type LikelyRange = readonly [low: number, high: number] | null;
+
+/** Unlike likely ranges, these vary only the inputs whose ranges you set. */
+export interface Intervals {
+  readonly figures: readonly {
+    /** The metric's name, and the ID of its journey or component. */
+    readonly figure: Readonly<{ of: "design" | "journey" | "node"; id?: string; figure: string }>;
+    /** The central value, and the 5th and 95th percentiles over 200 samples. Null means unbounded. */
+    readonly likely: number | null;
+    readonly low: number | null;
+    readonly high: number | null;
+  }[];
+}
 
 export interface Question {
   /** The same for as long as the decision is open. */

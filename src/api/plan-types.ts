@@ -1,4 +1,4 @@
-// The public API's capacity and scaling plans. This file ships in the type declarations with result-types.ts.
+// The public API's capacity and scaling plans.
 
 import type { Design, Verdict } from "./result-types.ts";
 
@@ -61,15 +61,6 @@ export interface ScalingStep {
   readonly p99Ms: number | null;
   /** The ID of that journey. */
   readonly slowestJourney?: string | undefined;
-  /** Another change that would last as long as one of the step's, solved at `load`. It doesn't affect the plan. */
-  readonly runnerUp: Readonly<{
-    move: ScalingMove;
-    load: number;
-    monthlyCost: number | null;
-    p99Ms: number | null;
-  }> | null;
-  /** Always empty. */
-  readonly ruledOut: readonly Readonly<{ type: string; node: string; reason: string }>[];
   /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
   readonly design: Design;
 }

@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { compareAllMeasurements, type MeasurementComparison } from "#src/analysis/calibration/compare-measurements.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import { checkSavedQuestion } from "#src/analysis/compile/check-saved-question.ts";
 import { resolveNodes } from "#src/analysis/compile/resolve/resolved-design.ts";
@@ -24,12 +23,6 @@ export function findValidScenario(design: Design, id: string): Result<Scenario, 
   if (!nodes.ok) return nodes;
   const problem = checkSavedQuestion(design, catalog, scenario.value);
   return problem === null ? scenario : fail([problem]);
-}
-
-/** Returns the `measurements` of an analysis, which a design without any omits. */
-export function measurementsField(design: Design): { readonly measurements?: readonly MeasurementComparison[] } {
-  const measurements = compareAllMeasurements(design, catalog);
-  return measurements.length === 0 ? {} : { measurements };
 }
 
 /** Names what a summary describes: "Shop at 2× peak load, scenario: Sale". */

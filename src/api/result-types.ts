@@ -1,7 +1,9 @@
-// The results of the package's public API. This file ships in the type declarations with likely-types.ts.
+// The public API's analysis. Every `*-types.ts` file here ships in the type declarations.
 
+import type { MeasurementComparison } from "./calibration-types.ts";
 import type { DataResults } from "./data-types.ts";
-import type { LikelyRanges, Question } from "./likely-types.ts";
+import type { Intervals, LikelyRanges, Question } from "./likely-types.ts";
+import type { Risk } from "./risk-types.ts";
 
 export interface Analysis {
   readonly format: "plimsoll-analysis";
@@ -49,6 +51,8 @@ export interface Analysis {
   readonly maxLoadWithinTargets: number | null;
   /** Component IDs, in the order that they saturate as load increases. */
   readonly breaksFirst: readonly string[];
+  /** The load at which each of them saturates. */
+  readonly breakingLoads: readonly { readonly node: string; readonly load: number }[];
   /**
    * The limits above are those of the current counts. These apply if auto-sized counts follow the load. Absent with a
    * scenario, or if nothing is auto-sized.
@@ -67,6 +71,8 @@ export interface Analysis {
   readonly cost: {
     readonly monthlyTotal: number | null;
     readonly isLowerBound: boolean;
+    /** The billed items of components and connections. `monthlyCost` is null if a price or size is unknown. */
+    readonly lines: readonly Readonly<{ of: "node" | "edge"; id: string; monthlyCost: number | null }>[];
     /** The vendors that are billed from other price lists, such as "aws" or "neutral". Absent if there are none. */
     readonly substitutes?: readonly Readonly<{
       vendor: string;
@@ -77,16 +83,20 @@ export interface Analysis {
     readonly notes?: readonly string[];
   };
   readonly likely: LikelyRanges;
+  /** Absent unless the design sets ranges. */
+  readonly intervals?: Intervals;
   /** Up to three open decisions that could change the results, most important first. */
   readonly questions: readonly Question[];
   readonly journeys: readonly AnalysedJourney[];
   readonly nodes: readonly AnalysedPart[];
-  /** Views show `demandPerSecond`, the call rate if nothing ran short. `callsPerSecond` is with today's capacity. */
+  /** Views show `demandPerSecond`, the call rate if nothing ran short. The other rates are with today's capacity. */
   readonly edges: readonly Readonly<{
     id: string;
     demandPerSecond: number;
     callsPerSecond: number;
     bytesPerSecond: number;
+    /** The cost of data transfer. Null if the payload size isn't set. */
+    monthlyCost: number | null;
   }>[];
   readonly data: DataResults;
   readonly risks: readonly Risk[];
@@ -194,15 +204,22 @@ export interface Verdict {
 
 export type Percentiles<Value> = Readonly<Record<"mean" | "p50" | "p90" | "p95" | "p99" | "p999", Value>>;
 
+/** Slow requests succeed after they wait in a backlog. */
+export type Outcome = Readonly<{ okPerSecond: number; slowPerSecond: number; failedPerSecond: number }>;
+
 export interface AnalysedJourney {
   readonly id: string;
   readonly offeredPerSecond: number;
-  /** Adds up to `offeredPerSecond`. Slow requests succeed after they wait in a backlog. Null if it wasn't checked. */
-  readonly outcome: Readonly<{ okPerSecond: number; slowPerSecond: number; failedPerSecond: number }> | null;
+  /** Adds up to `offeredPerSecond`. Null if it wasn't checked. */
+  readonly outcome: Outcome | null;
   readonly completedPerSecond: number | null;
+  /** Fraction of requests that get an error. It excludes those that are never served. */
+  readonly errorRate: number | null;
   /** Latency of completed requests. Null if it's unbounded. */
   readonly latencyMs: Percentiles<number | null>;
   readonly availability: number;
+  /** Fraction of requests that succeed normally, counting outages too. An availability SLO applies to it. */
+  readonly answeredRatio: number;
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
   /** IDs of the components that its requests wait for. */
@@ -237,6 +254,8 @@ export interface AnalysedJourney {
     /** `simulated` means that a short seeded simulation refined the metrics, because no formula comes close. */
     readonly kind: "exact" | "approximation" | "simulated";
     readonly model: string;
+    /** Null if the result is exact or the error is unknown. */
+    readonly typicalErrorPercent: number | null;
     /** Why no formula comes close. On an `approximation`, it means that a short simulation couldn't refine it. */
     readonly reason?: string;
     /** If simulated: the half-width of the 95% confidence interval of the mean and p99 latency. */
@@ -268,6 +287,13 @@ export interface AnalysedPart {
   readonly capacityPerSecond: number | null;
   /** Capacity divided by demand. */
   readonly headroom: number | null;
+  /**
+   * Null unless a caller retries on timeout. `safe`: capacity covers all retries. `vulnerable`: a short stall can start
+   * a retry storm. `unstable`: most first attempts fail even without a stall.
+   */
+  readonly retryZone: "safe" | "vulnerable" | "unstable" | null;
+  /** The load above which a short stall can start a retry storm. */
+  readonly retrySafeUpToLoad: number | null;
   /** Mean time until a random burst starts a retry storm. Set if retries can overload it; null if no storm can last. */
   readonly timeToCollapseSeconds?: number | null;
   readonly queueLength: number | null;
@@ -295,75 +321,10 @@ export interface AnalysedPart {
   readonly monthlyCost: number | null;
 }
 
-export interface Risk extends Readonly<Record<"title" | "impact" | "detection" | "response" | "prevention", string>> {
-  readonly rule: string;
-  readonly severity: "critical" | "high" | "medium" | "low";
-  /** The default or guess that the risk depends on. It doesn't affect `severity`. */
-  readonly assumption?: string;
-  readonly nodes: readonly string[];
-  readonly edges: readonly string[];
-  /** Supporting metrics. Each key ends with its unit. */
-  readonly evidence: Readonly<Record<string, number | string | null>>;
-  /** A change that was verified by solving the changed design. If the risk remains, `mitigation` says what improves. */
-  readonly fix: Readonly<{ title: string; edit: object; mitigation?: string }> | null;
-  /** Set if `fix` is null only because the proposed fix wasn't verified. */
-  readonly hasUncheckedFix?: true;
-  /** Set if equal members of a drawn set each have this risk. Lists show the risks with one `key` as one entry. */
-  readonly set?: Readonly<{ key: string; name: string; riskCount: number; text: Readonly<{ title: string }> }>;
-}
-
-/** An estimate with a 95% confidence interval of `value` ± `halfWidth95`. Null if there are too few samples. */
-export type Measured = Readonly<{ value: number | null; halfWidth95: number | null }>;
-
-export interface Simulation {
-  readonly format: "plimsoll-simulation";
-  readonly version: 1;
-  readonly seed: number;
-  readonly seconds: number;
-  readonly events: number;
-  /** Counts for one run. `lostMessages` expire, overflow, or fail with no retry, and `deadLetters` run out of attempts. */
-  readonly totals: Readonly<{ requests: number; failedRequests: number; lostMessages: number; deadLetters: number }>;
-  /** Set if any run ended in a self-sustaining retry storm. */
-  readonly collapse?: {
-    /** ID of the component that retries overloaded. */
-    readonly node: string;
-    /** When each run collapsed, including the warm-up. Null for a run that didn't. */
-    readonly atSeconds: readonly (number | null)[];
-    /** Mean time to collapse. Null if the scenario changes over time. */
-    readonly meanSeconds: number | null;
-    /** If set, the metrics cover only the time before each collapse, which totals this. */
-    readonly steadySeconds: number | null;
-  };
-  readonly journeys: readonly Readonly<{
-    id: string;
-    offeredPerSecond: number;
-    completedPerSecond: number;
-    errorRate: number;
-    /** Requests that are still piled up at the end count as failed. Null if none ended or piled up. */
-    outcome: Analysis["journeys"][number]["outcome"];
-    latencyMs: Percentiles<Measured>;
-  }>[];
-  readonly nodes: readonly Readonly<{
-    id: string;
-    arrivalsPerSecond: number;
-    utilization: number;
-    queueLength: number;
-  }>[];
-}
-
-export interface MeasurementComparison {
-  readonly target: { readonly type: "component" | "journey"; readonly id: string };
-  readonly measurement: object;
-  /** `predicted` is null if the design is overloaded at that load. `difference` is predicted / measured − 1. */
-  readonly metrics: readonly Readonly<
-    { metric: string; measured: number } & Record<"predicted" | "difference", number | null>
-  >[];
-}
-
 /** A design file as a plain object. You can modify it, because every function validates its input. */
 export interface Design {
   format: "plimsoll";
-  version: 1;
+  version: 1 | 2;
   name?: string;
   journeys?: { source: string; id?: string; ratePerSecond?: number; [key: string]: unknown }[];
   nodes?: { id: string; kind: string; settings?: Record<string, unknown>; [key: string]: unknown }[];

@@ -7,7 +7,6 @@ import { answerSaved } from "#src/analysis/advice/what-if/answer-saved.ts";
 import { findVerdictChanges } from "#src/analysis/assumptions/try-guesses.ts";
 import { compareAllMeasurements } from "#src/analysis/calibration/compare-measurements.ts";
 import { loadCurve, type ReportOptions } from "#src/analysis/compile/analyze.ts";
-import { unreadField } from "#src/analysis/compile/results/find-unread.ts";
 import { chartedJourneys } from "#src/analysis/metrics/rank-journeys.ts";
 import { planScaling } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
@@ -25,13 +24,7 @@ import { unwrapOrThrow } from "./design-error.ts";
 import { embeddedFileOf } from "./embedded-file.ts";
 import { originOf } from "./select-proposal.ts";
 import { solvedStateOf } from "./solved-state.ts";
-import type { Circumstances, Consequences, EmbedOption } from "./types.ts";
-
-export const planFormat = { format: "plimsoll-plan", version: 1 } as const;
-
-export function whatIfHeader(design: Design): Pick<Consequences, "format" | "version" | "unread"> {
-  return { format: "plimsoll-what-if", version: 1, ...unreadField(design) };
-}
+import type { Circumstances, EmbedOption } from "./types.ts";
 
 export function analysisOf(design: Design, circumstances: Circumstances = {}, options?: ReportOptions): AnalysisReport {
   return refinedReport(solvedStateOf(design, circumstances, options));

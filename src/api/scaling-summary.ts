@@ -2,7 +2,6 @@ import { findUnread } from "#src/analysis/compile/results/find-unread.ts";
 import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { describeScalingPlan, describeStep, describeStop } from "#src/analysis/planning/scaling/describe-step.ts";
 import type {
-  PlannedMove,
   ScalingOptions,
   ScalingPlan,
   ScalingStep,
@@ -25,8 +24,6 @@ import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { table } from "#src/io/report/document.ts";
 import { wrapLine, writeText } from "#src/io/report/write-text.ts";
 import { throwInvalidValue } from "./design-error.ts";
-import { printDesign } from "./print-design.ts";
-import type { ScalingSteps } from "./types.ts";
 
 /** A scaling plan starts at today's peak, so it can't end below it. */
 export function checkScalingLoad({ load = 1 }: ScalingOptions): void {
@@ -43,41 +40,6 @@ export function isScalingPlanMet(plan: ScalingPlan): boolean {
         ["instances", "architecture"].includes(step.change.type) && describeStep(step, plan).overBudget === null,
     )
   );
-}
-
-/** Released fields of a stop that no longer have a value. */
-const stopFields = { ruledOut: [] };
-
-/** Returns the fields that a scaling plan adds to the JSON form of an instance plan. */
-export function scalingFieldsOf(plan: ScalingPlan): ScalingSteps {
-  const stopText = describeStop(plan);
-  return {
-    steps: plan.steps.map((step, index) => {
-      const { title, bottleneck } = describeStep(step, plan);
-      const earlier = plan.steps.slice(0, index).flatMap(({ change }) => change.moves);
-      const withRepeat = (move: PlannedMove): PlannedMove & { readonly isRepeated: boolean } => ({
-        ...move,
-        isRepeated: earlier.some((other) => other.type === move.type && membersOf(other).includes(move.node)),
-      });
-      const moves = step.change.moves.map(withRepeat);
-      const { drafts: _drafts, ...fields } = step;
-      return {
-        ...fields,
-        bottleneck: step.bottleneck && { ...step.bottleneck, description: bottleneck ?? "" },
-        change: { ...step.change, title, moves },
-        runnerUp: step.runnerUp && { ...step.runnerUp, move: withRepeat(step.runnerUp.move) },
-        ruledOut: [],
-        design: JSON.parse(printDesign(step.design)),
-      };
-    }),
-    notes: plan.notes,
-    stop: plan.stop &&
-      stopText && {
-        ...stopFields,
-        ...plan.stop,
-        bottleneck: { ...plan.stop.bottleneck, description: stopText.bottleneck },
-      },
-  };
 }
 
 interface SummaryLayout {

@@ -2,15 +2,21 @@
 // so it imports nothing else.
 
 import type { Calibration, LoadTestRun } from "./calibration-types.ts";
+import type { Kind } from "./catalog-types.ts";
 import type { Plan, ScalingSteps } from "./plan-types.ts";
-import type { Analysis, Design, Simulation } from "./result-types.ts";
+import type { Analysis, Design } from "./result-types.ts";
+import type { Simulation } from "./simulation-types.ts";
 import type { Answered, Consequences } from "./what-if-types.ts";
 
 export type * from "./calibration-types.ts";
+export type * from "./catalog-types.ts";
 export type * from "./data-types.ts";
+export type * from "./estimate-types.ts";
 export type * from "./likely-types.ts";
 export type * from "./plan-types.ts";
 export type * from "./result-types.ts";
+export type * from "./risk-types.ts";
+export type * from "./simulation-types.ts";
 export type * from "./what-if-types.ts";
 
 /**
@@ -204,20 +210,4 @@ export interface CalibrateOptions extends Partial<Record<"component" | "journey"
   readonly measurements?: readonly object[];
   readonly instances?: number;
   readonly replace?: boolean;
-}
-
-export interface Kind {
-  readonly id: string;
-  readonly title: string;
-  readonly category: string;
-  readonly summary: string;
-  readonly settings: readonly Readonly<{
-    name: string;
-    help: string;
-    unit: string;
-    default: unknown;
-    source: { readonly text: string };
-  }>[];
-  /** A preset's `id` never changes, but its `title` can. */
-  readonly presets: readonly Readonly<{ id: string; title: string; settings: Readonly<Record<string, unknown>> }>[];
 }

@@ -1,4 +1,4 @@
-import type { Analysis, Verdict } from "./result-types.ts";
+import type { Outcome, Verdict } from "./result-types.ts";
 
 export interface Consequences {
   readonly format: "plimsoll-what-if";
@@ -10,6 +10,14 @@ export interface Consequences {
   readonly relieved?: readonly string[];
   /** The number of low-traffic outages that `first` excludes. */
   readonly leftOut: number;
+  /** The number of outages that have no result, because they exceed the compute budget or have no solution. */
+  readonly overBudget?: number;
+  /** IDs of the single points of failure, including those whose outages are left out. */
+  readonly singlePoints: readonly string[];
+  /** The entries of `singlePoints` that a provider runs. */
+  readonly managedServices: readonly string[];
+  /** The entries of `singlePoints` that are equal members of a set, if any. */
+  readonly singlePointSets?: readonly (readonly string[])[];
   /** The saved scenarios that have no result because they lack a target. Omitted if there are none. */
   readonly invalidQuestions?: readonly { readonly id: string; readonly message: string }[];
   readonly consequences: readonly {
@@ -17,6 +25,10 @@ export interface Consequences {
     readonly loss: {
       readonly scope: string;
       readonly target: string;
+      /** True for a zone, or for a component's smallest failure: one instance, if it has several. */
+      readonly isLeast: boolean;
+      /** The outage as the `effects` of a saved scenario. */
+      readonly effects: readonly object[];
       /** For a zone that a zone count uses: the instances that each component loses. */
       readonly zoneLosses?: readonly Readonly<{
         node: string;
@@ -34,14 +46,18 @@ export interface Consequences {
     /** The journey table's rows that are down, if a journey is only partly down. One service's rows share an entry. */
     readonly downRows?: readonly { readonly name: string; readonly ids: readonly string[] }[];
     /** All requests, without the outage and from any failover until the repair. */
-    readonly before: Analysis["journeys"][number]["outcome"];
-    readonly after: Analysis["journeys"][number]["outcome"];
+    readonly before: Outcome;
+    readonly after: Outcome;
     /** The increase in requests that fail or are slow. */
     readonly failedPerSecond: number;
+    /** The same for each affected journey, worst first. */
+    readonly journeys: readonly Readonly<{ id: string; offeredPerSecond: number; failedPerSecond: number }>[];
     /** Components that the outage newly saturates. */
     readonly saturated: readonly { readonly node: string; readonly utilization: number }[];
     /** Time to fail over or repair, plus the time to drain the backlog. */
     readonly recoveryMs: number | null;
+    /** Whether `recoveryMs` meets the RTO. Null if either is unknown, and false if recovery isn't automatic. */
+    readonly meetsRecoveryTime: boolean | null;
     /** The component that is slowest to recover. `lastsMs` is null if retries keep it overloaded indefinitely. */
     readonly aftermath: {
       readonly node: string;
@@ -101,8 +117,8 @@ export interface TimedImpact {
   /** Requests that succeed after waiting in a backlog, including those during recovery. */
   readonly slowRequests: number;
   /** Total rates in normal operation, and their means over the period of `requests`. */
-  readonly before: Readonly<Record<"okPerSecond" | "slowPerSecond" | "failedPerSecond", number>>;
-  readonly after: TimedImpact["before"];
+  readonly before: Outcome;
+  readonly after: Outcome;
   /** Set for an outage of an overloaded design. All values then assume that the overload is fixed. */
   readonly isRelieved?: true;
   /** The most messages and requests that are queued at one time. A topic counts its largest lag. */

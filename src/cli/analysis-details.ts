@@ -1,5 +1,6 @@
 import type { RecommendedFix } from "#src/analysis/advice/recommended-fix.ts";
 import { analyzeGuesses, formatGuesses } from "#src/analysis/assumptions/report-guesses.ts";
+import { compareAllMeasurements } from "#src/analysis/calibration/compare-measurements.ts";
 import { comparisonTable } from "#src/analysis/calibration/format-comparison.ts";
 import { describeAssumedMachines } from "#src/analysis/metrics/assumed-machines.ts";
 import {
@@ -24,7 +25,6 @@ import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { leadAnswer } from "#src/api/lead-answer.ts";
 import { mentionProposals } from "#src/api/mention-proposals.ts";
-import { measurementsField } from "#src/api/prepare.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
@@ -168,7 +168,7 @@ export function formatDetails(
   const accepted = mergeSets(report.risks.filter(({ acknowledged }) => acknowledged !== undefined));
   if (accepted.length > 0)
     lines.push("", ...accepted.map(({ title, acknowledged }) => `Accepted risk: ${title}. ${acknowledged}`));
-  const [headings, rows] = comparisonTable(design, measurementsField(design).measurements ?? []);
+  const [headings, rows] = comparisonTable(design, compareAllMeasurements(design, state.catalog));
   if (rows.length > 0) lines.push("", ...writeText(titled(2, "Predicted and measured", table(headings, rows))));
   return lines;
 }

@@ -3,6 +3,7 @@ import { isMatch } from "#src/analysis/calibration/format-comparison.ts";
 import { calibrateDesign, readRuns } from "#src/api/calibrate-design.ts";
 import { formatCalibration, formatReadings } from "#src/api/calibration-summary.ts";
 import { DesignError } from "#src/api/design-error.ts";
+import { calibrationJson, readingsJson } from "#src/api/json/calibration-json.ts";
 import { printDesign } from "#src/api/print-design.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
@@ -28,9 +29,7 @@ function readResults(files: readonly string[]): readonly NamedRun[] {
 
 export function printReadings(files: readonly string[], isJson: boolean, print: Print): void {
   const readings = readResults(files);
-  print(
-    isJson ? formatJson({ format: "plimsoll-readings", version: 1, readings }) : formatReadings(readings).join("\n"),
-  );
+  print(isJson ? formatJson(readingsJson(readings)) : formatReadings(readings).join("\n"));
 }
 
 /** Fits a design to load test results. Returns exit code 1 if `check` is set and the fit doesn't match them. */
@@ -53,7 +52,7 @@ export async function calibrateFile(
     const summary = [...formatCalibration(original, report), ...hint].join("\n");
     if (out !== undefined) writeDesign(file, out, printDesign(design), force);
     if (out === STDIO_PATH) printToStderr(summary);
-    else print(json ? formatJson(report) : summary);
+    else print(json ? formatJson(calibrationJson(report)) : summary);
     return exitCodeFor(check && (!isFitted || report.unread !== undefined));
   });
 }

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { formatSetting } from "#src/analysis/metrics/text/format-setting.ts";
-import { serializeKind, serializeSetting } from "#src/api/serialize-kind.ts";
+import { catalogJson } from "#src/api/json/catalog-json.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
@@ -10,19 +10,11 @@ import { formatJson, type OutputFlags, print } from "./standard-streams.ts";
  * and source.
  */
 export function printCatalog({ json }: OutputFlags): void {
-  const kinds = [...catalog.values()];
   if (json) {
-    print(
-      formatJson({
-        format: "plimsoll-catalog",
-        version: 1,
-        kinds: kinds.map(serializeKind),
-        edgeSettings: edgeSettingFields.map(serializeSetting),
-      }),
-    );
+    print(formatJson(catalogJson()));
     return;
   }
-  for (const kind of kinds) {
+  for (const kind of catalog.values()) {
     print(`${kind.id.padEnd(22)} ${kind.summary}`);
     printSettings(kind.form);
   }

@@ -4,6 +4,7 @@ import { computeEstimates } from "#src/analysis/planning/estimates/compute-estim
 import { summarizeDesignCapacity } from "#src/analysis/planning/estimates/design-capacity.ts";
 import type { EstimateGroup } from "#src/analysis/planning/estimates/estimate-row.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
+import type { Estimates } from "#src/api/types.ts";
 import { formatActualValue } from "#src/io/report/sections/estimates.ts";
 import { dataTable } from "#src/io/report/tables/data-table.ts";
 import { writeText } from "#src/io/report/write-text.ts";
@@ -21,7 +22,7 @@ export async function printEstimates(file: string, { json }: OutputFlags): Promi
   const groups = computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report));
   print(
     json
-      ? formatJson({ format: "plimsoll-numbers", version: 1, groups })
+      ? formatJson({ format: "plimsoll-numbers", version: 1, groups } satisfies Estimates)
       : `${design.name}\n${groups.map(formatGroup).join("\n")}`,
   );
 }

@@ -2,9 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
 import { planScaling } from "#src/analysis/planning/scaling/plan-scaling.ts";
 import { unwrapOrThrow } from "#src/api/design-error.ts";
+import { planJson, scalingStepsJson } from "#src/api/json/plan-json.ts";
 import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
-import { planFormat } from "#src/api/results.ts";
-import { formatScalingSummary, isScalingPlanMet, scalingFieldsOf } from "#src/api/scaling-summary.ts";
+import { formatScalingSummary, isScalingPlanMet } from "#src/api/scaling-summary.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
@@ -40,14 +40,14 @@ function printPlan(design: Design, options: PlanCommandOptions, print: Print): b
     );
   if (options.steps !== true) {
     const instancePlan = planInstances();
-    print(options.json ? formatJson({ ...planFormat, ...instancePlan }) : formatPlanSummary(design, instancePlan));
+    print(options.json ? formatJson(planJson(instancePlan)) : formatPlanSummary(design, instancePlan));
     return isPlanMet(instancePlan);
   }
   if (load < 1) throw new InvalidInputError([`--load is ${load}; expected at least 1 with --steps`]);
   const scalingPlan = unwrapOrThrow(withProgress("Plan trials", planScaling(design, catalog, { load, headroom })));
   print(
     options.json
-      ? formatJson({ ...planFormat, ...planInstances(), ...scalingFieldsOf(scalingPlan) })
+      ? formatJson({ ...planJson(planInstances()), ...scalingStepsJson(scalingPlan) })
       : formatScalingSummary(design, scalingPlan, { width: textWidth(), today: new Date() }),
   );
   return isScalingPlanMet(scalingPlan);

@@ -1,4 +1,4 @@
-import { simulationResultsJson } from "#src/analysis/metrics/simulation/simulation-results-json.ts";
+import { simulationJson } from "#src/api/json/simulation-json.ts";
 import { formatMillions, simulateDesign } from "#src/api/simulate-design.ts";
 import { formatSimulationSummary } from "#src/api/simulation-summary.ts";
 import type { SimulateOptions } from "#src/api/types.ts";
@@ -6,7 +6,7 @@ import { formatPercent } from "#src/core/util/format.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { createProgressLine } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
-import { type OutputFlags, print, printToStderr } from "./standard-streams.ts";
+import { formatJson, type OutputFlags, print, printToStderr } from "./standard-streams.ts";
 
 export function simulate(file: string, options: SimulateOptions & ImportFlags & OutputFlags): Promise<void> {
   return withDesign(file, options, async (design) => {
@@ -16,9 +16,7 @@ export function simulate(file: string, options: SimulateOptions & ImportFlags & 
     const scenario = design.scenarios.get(options.scenario ?? "");
     if (scenario !== undefined && !scenario.effects?.length)
       printToStderr(`${file}: warning: The scenario has no effects, so this run tests no failure or spike.`);
-    print(
-      options.json ? simulationResultsJson(result.report, result.comparison) : formatSimulationSummary(design, result),
-    );
+    print(options.json ? formatJson(simulationJson(result)) : formatSimulationSummary(design, result));
   });
 }
 

@@ -47,7 +47,14 @@ export interface OutputFlags {
   readonly check?: boolean;
 }
 
-export const formatJson = (value: unknown): string => JSON.stringify(value, null, 2);
+/** An indented array or object with nothing nested in it. JSON strings have no line breaks, so none can match. */
+const flatCollection = /[[{]\n(?:[^\n]*[^[{\n]\n)+? *[\]}]/g;
+
+/** Indents JSON, but keeps each innermost array or object on one line, like a row of a table. */
+export function formatJson(value: unknown): string {
+  const onOneLine = (text: string): string => text.replace(/,\n */g, ", ").replace(/\n */g, "");
+  return JSON.stringify(value, null, 2).replace(flatCollection, onOneLine);
+}
 
 export function print(text: string): void {
   // Write in chunks, because each copy of a large report takes 10 MB.

@@ -1,3 +1,4 @@
+import type { TemplateList } from "#src/api/types.ts";
 import { findById, idsOf } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { InvalidInputError } from "./cli-errors.ts";
@@ -14,8 +15,8 @@ export async function printTemplates(name: string | undefined, { json }: OutputF
     return;
   }
   if (json) {
-    const list = templates.map(({ id, title, group, summary, tags }) => ({ id, title, group, summary, tags }));
-    print(formatJson({ format: "plimsoll-templates", version: 1, templates: list }));
+    const list = templates.map(({ id, title, summary }) => ({ id, title, summary }));
+    print(formatJson({ format: "plimsoll-templates", version: 1, templates: list } satisfies TemplateList));
     return;
   }
   for (const template of templates) print(`${template.id.padEnd(28)} ${template.title}: ${template.summary}`);

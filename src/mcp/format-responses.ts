@@ -21,7 +21,7 @@ import { refinedReport } from "#src/analysis/report/refined-report.ts";
 import { formatEntryLine } from "#src/analysis/risks/entry-text.ts";
 import { formatHintLines } from "#src/analysis/risks/listed-hints.ts";
 import { listedRisks, membersOf } from "#src/analysis/risks/listed-risks.ts";
-import { formatRiskCount, openHints } from "#src/analysis/risks/open-risks.ts";
+import { formatRiskCount } from "#src/analysis/risks/open-risks.ts";
 import { describeNoRisks, riskListNote } from "#src/analysis/risks/risk-notes.ts";
 import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
 import { rankOutages } from "#src/analysis/what-if/drill/rank-outages.ts";
@@ -32,8 +32,10 @@ import { answerWithEdits } from "#src/api/answer-with-edits.ts";
 import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
+import { likelyJson } from "#src/api/json/likely-json.ts";
+import { outcomeJson } from "#src/api/json/outcome-json.ts";
+import { consequenceJson } from "#src/api/json/what-if-json.ts";
 import { mentionProposals } from "#src/api/mention-proposals.ts";
-import { consequenceJson } from "#src/api/outages-json.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { allWarnings } from "#src/api/read-warnings.ts";
 import { originOf, proposalFields } from "#src/api/select-proposal.ts";
@@ -111,9 +113,7 @@ export function formatAnalysisResponse(
   const entries = listedRisks(report.risks);
   const top = entries.slice(0, maxRisks);
   const listsAll = isDetailed || options.allRisks === true;
-  // The released data lists every entry of the report's `risks` except the notes.
-  const hints = openHints(report.risks).filter(({ category }) => category !== "note");
-  const risks = listsAll ? [...entries.flatMap(membersOf), ...hints] : top;
+  const risks = listsAll ? entries.flatMap(membersOf) : top;
   const results = [
     verdictOf(context),
     ...mentionProposals(design, '"proposal"'),
@@ -185,6 +185,7 @@ export function formatAnalysisResponse(
     maxThroughputPerSecond: maxThroughputOf(limited),
     bottleneck: bottleneckOf(limited),
   });
+  const ranges = likelyJson(likely);
   const origin = originOf(design);
   const data = {
     answer: answerWithEdits(state, shown),
@@ -203,11 +204,11 @@ export function formatAnalysisResponse(
     questions,
     monthlyCost: report.cost.monthlyTotal,
     isCostLowerBound: report.cost.isLowerBound,
-    likely: isDetailed ? likely : { ...likely, journeys: undefined, inputs: likely.inputs.slice(0, 1) },
+    likely: isDetailed ? ranges : { ...ranges, journeys: undefined, inputs: ranges.inputs.slice(0, 1) },
     journeys: report.journeys.map(({ id, offeredPerSecond, outcome, latencyMs: { p50, p99 } }) => ({
       id,
       offeredPerSecond,
-      outcome,
+      outcome: outcome && outcomeJson(outcome),
       p50Ms: p50,
       p99Ms: p99,
     })),

@@ -1,5 +1,6 @@
 import { answerDesign } from "#src/api/answer-design.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
+import { answeredJson } from "#src/api/json/what-if-json.ts";
 import { hasQuestion } from "#src/api/parse-question.ts";
 import type { TimedImpact } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -12,10 +13,11 @@ export async function answerWhatIf(design: Design, args: ToolArguments, context:
   if (!hasQuestion(args)) return formatWhatIfResponse(design, args, args.without);
   if (args.without !== undefined)
     throwInvalidValue("without", "can't be combined with a what-if scenario", '"down" instead');
-  const { answer, spike } = await runCancelable(answerDesign(design, args), args, context);
+  const answered = await runCancelable(answerDesign(design, args), args, context);
+  const { answer, spike } = answeredJson(answered);
   const { outcome, result, reason, impact, fixes } = answer;
   return {
-    lines: [analyticModelNote, `What if: ${answer.title}`, ...writeText(answerBlocks(answer))],
+    lines: [analyticModelNote, `What if: ${answer.title}`, ...writeText(answerBlocks(answered.answer))],
     data: {
       outages: [],
       answer: {

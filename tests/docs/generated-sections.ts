@@ -96,7 +96,9 @@ const referenceSections: Readonly<Record<string, () => string>> = {
   functions: () => formatApiTypes(["types.ts"], "/**"),
   results: () =>
     formatApiTypes(
-      ["result", "data", "plan", "what-if", "likely", "calibration"].map((name) => `${name}-types.ts`),
+      ["result", "risk", "data", "likely", "simulation", "what-if", "plan", "calibration", "estimate", "catalog"].map(
+        (name) => `${name}-types.ts`,
+      ),
       "export ",
     ),
   formats: () =>

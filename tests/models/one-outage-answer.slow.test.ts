@@ -9,7 +9,7 @@ import { buildDrill } from "#src/analysis/what-if/drill/drill.ts";
 import { formatOutageErrors, formatOutageVerdict } from "#src/analysis/what-if/format-what-if.ts";
 import { relievedAnalysis } from "#src/analysis/what-if/relieved.ts";
 import { assessEffects, whatIf } from "#src/analysis/what-if/what-if.ts";
-import { outagesJson } from "#src/api/outages-json.ts";
+import { outagesJson } from "#src/api/json/what-if-json.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isOverloaded, isOverloadedOrBlocked } from "#src/core/results/loads-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -83,12 +83,11 @@ describe("the table, the question, the drill, and the risk", () => {
 
 describe("an overloaded design", () => {
   it.each([4, 5, 80])("is down without its only database at %d,000 req/s", (load) => {
-    const { analysis } = solve(sketchFrom("users reads 1k/s -> api x2 -> orders (postgres)"));
+    const { design, analysis } = solve(sketchFrom("users reads 1k/s -> api x2 -> orders (postgres)"));
     const table = whatIf(analysis, catalog, { load, among: ({ target }) => target === "orders" });
     expect(table.consequences.map((row) => formatOutageVerdict(table, row))).toEqual(["outage"]);
-    expect(outagesJson(analysis, table)).toMatchObject({
+    expect(outagesJson(design, table)).toMatchObject({
       relieved: expect.arrayContaining(["api"]),
-      lostBefore: analysis.compiled.model.journeyIds,
       consequences: [{ verdict: "lost", failedPerSecond: 1000 * load, before: { okPerSecond: 1000 * load } }],
     });
   });

@@ -14,7 +14,7 @@ import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/analysis/risks/tolerated-cache-outages.ts";
 import { failsRequests, formatWhatIfHeadline } from "#src/analysis/what-if/format-what-if.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
-import { analysisJson } from "#src/api/analysis-json.ts";
+import { analysisJson } from "#src/api/json/analysis-json.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";

@@ -6,13 +6,16 @@ import { replaceGuess } from "#src/analysis/assumptions/decide-guess.ts";
 import { listGuesses } from "#src/analysis/assumptions/list-guesses.ts";
 import { resetRoute } from "#src/analysis/editing/journeys/call-commands.ts";
 import { setEdgeParallel, sharedCallNumbers } from "#src/analysis/editing/journeys/call-order.ts";
-import { describeGuessedRoutes, withHandledBy } from "#src/analysis/editing/journeys/guessed-routes.ts";
+import { describeGuessedRoutes } from "#src/analysis/editing/journeys/guessed-routes.ts";
 import { tracePath } from "#src/analysis/editing/journeys/trace-path.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { handledByOf } from "#src/analysis/paths/handled-by.ts";
 import { evaluateVariant } from "#src/analysis/what-if/variant.ts";
+import { journeyJson } from "#src/api/json/journey-json.ts";
 import type { Command, Design, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { withSolverFields } from "#src/core/results/solver-report.ts";
+import { required } from "#src/core/util/required.ts";
 import { setHandledBy } from "#src/features/interview/model/routes/set-handled-by.ts";
 import { callRates } from "../support/call-rates.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
@@ -137,7 +140,12 @@ describe("views of routes", () => {
   it("says that an SLO result uses a guessed route until the service is chosen", () => {
     const [before, after] = [food, send(food, "client-writes", "service-2")].map((design) => {
       const report = reportOf(design);
-      return report && [describeGuessedRoutes(design, report), withHandledBy(design, report).journeys[1]];
+      return (
+        report && [
+          describeGuessedRoutes(design, report),
+          journeyJson(design, required(withSolverFields(report).journeys[1], "journey")),
+        ]
+      );
     });
     expect(before).toMatchObject([
       expect.stringContaining("“Checkout” uses a guessed route"),

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { describeUserImpact, formatOutageErrors } from "#src/analysis/what-if/format-what-if.ts";
 import type { OutageScope } from "#src/analysis/what-if/outage.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
-import { consequenceJson } from "#src/api/outages-json.ts";
+import { consequenceJson } from "#src/api/json/what-if-json.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
 const fast = serves(0.1, 10);
@@ -13,7 +13,7 @@ function consequenceOf(text: DesignText, scope: OutageScope, target: string) {
   const { consequences } = whatIf(analysis, catalog, { load: 1 });
   const found = consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
   if (found === undefined) throw new Error(`No failure case for ${scope} ${target}`);
-  return consequenceJson(found);
+  return { ...found, failedPerSecond: consequenceJson(found).failedPerSecond };
 }
 
 function instances(ratePerSecond: number): DesignText {
@@ -41,7 +41,7 @@ it("one of three instances failing leaves 90% utilization at 180 req/s and cause
 it("reports the excess of an overload as failed and the rest as slow, and not the journey as down", () => {
   const overloaded = consequenceOf(instances(260), "instance", "api");
   expect(overloaded.after).toEqual({ okPerSecond: 0, slowPerSecond: 200, failedPerSecond: 60 });
-  expect(overloaded.journeys).toMatchObject([{ offeredPerSecond: 260, failedPerSecond: 260, stalls: true }]);
+  expect(consequenceJson(overloaded).journeys).toMatchObject([{ offeredPerSecond: 260, failedPerSecond: 260 }]);
   expect(formatOutageErrors(overloaded)).toEqual(["23% fail, 77% slow"]);
   expect(describeUserImpact(designOf(instances(260)), overloaded)).toEqual(["23% of requests fail and 77% are slow."]);
   expect(formatOutageErrors(consequenceOf(instances(260), "part", "api"))).toEqual(["100% fail"]);
@@ -236,7 +236,7 @@ it("a primary failure with an async replica causes downtime until failover and l
   expect(found).toMatchObject({
     verdict: "degraded",
     failedPerSecond: 0,
-    interruption: { lastsMs: 25_000, failedPerSecond: 100 },
+    interruption: { lastsMs: 25_000, after: { failedPerSecond: 100 } },
     recoveryMs: 25_000,
     meetsRecoveryTime: true,
     dataLosses: [{ node: "db", through: "asynchronous-copy", meetsRecoveryPoint: false }],

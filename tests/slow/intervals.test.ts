@@ -15,9 +15,9 @@ interface NodeOverrides {
   readonly ranges?: object;
 }
 
-/** Computes the intervals of client → first → second, with exponential service times and no network latency. */
+/** Computes the intervals of client → first, with exponential service times and no network latency. */
 function intervalsOf(
-  { rate = {}, first = {}, second }: { rate?: object; first?: NodeOverrides; second?: NodeOverrides },
+  { rate = {}, first = {} }: { rate?: object; first?: NodeOverrides },
   samples?: number,
 ): IntervalReport {
   const defaults = { concurrency: 1, capacityPerSecond: 100, latencyMs: 10, variability: 1 };
@@ -31,11 +31,8 @@ function intervalsOf(
     format: "plimsoll",
     version: 1,
     journeys: [{ id: "j", source: "client", ratePerSecond: 80, ...rate }],
-    nodes: [{ id: "client", kind: "client" }, service("first", first), ...(second ? [service("second", second)] : [])],
-    edges: [
-      { id: "e1", source: "client", target: "first", settings: { networkMs: 0 } },
-      ...(second ? [{ id: "e2", source: "first", target: "second", settings: { networkMs: 0 } }] : []),
-    ],
+    nodes: [{ id: "client", kind: "client" }, service("first", first)],
+    edges: [{ id: "e1", source: "client", target: "first", settings: { networkMs: 0 } }],
   });
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
@@ -50,54 +47,10 @@ function findMetric(result: IntervalReport, name: string) {
   return { ...match, interval: match };
 }
 
-/** Returns the metric's % change per 1% change in each setting (elasticity), keyed by "id setting". */
-function elasticities(result: IntervalReport, name: string): Readonly<Record<string, number | null>> {
-  return Object.fromEntries(
-    findMetric(result, name).influences.map(({ assumption, elasticity }) => {
-      const { id, setting } = result.assumptions[assumption] ?? { id: "", setting: "" };
-      return [`${id} ${setting}`, elasticity];
-    }),
-  );
-}
-
-describe("elasticities of an M/M/1 queue in a design file", () => {
-  it("match theory for the mean and percentiles: ρ/(1−ρ) for the rate and −1/(1−ρ) for the capacity", () => {
-    for (const rho of [0.5, 0.8, 0.9]) {
-      const result = intervalsOf(
-        {
-          rate: { ratePerSecond: 100 * rho, ranges: { ratePerSecond: [40, 95] } },
-          first: { ranges: { capacityPerSecond: [99, 101] } },
-        },
-        2,
-      );
-      for (const name of ["mean", "p99"]) {
-        const values = elasticities(result, name);
-        expect(Math.abs((values["j ratePerSecond"] ?? 0) / (rho / (1 - rho)) - 1)).toBeLessThan(1e-6);
-        expect(Math.abs((values["first capacityPerSecond"] ?? 0) / (-1 / (1 - rho)) - 1)).toBeLessThan(1e-6);
-      }
-      const load = elasticities(result, "maxLoad");
-      expect(load["j ratePerSecond"]).toBeCloseTo(-1, 7);
-      expect(load["first capacityPerSecond"]).toBeCloseTo(1, 7);
-    }
-  });
-
-  it("hold a configured latency constant if the capacity varies", () => {
-    // The configured 20 ms is 10 ms of service plus 10 ms of delay. More capacity keeps that total, so only queueing
-    // shrinks.
-    const result = intervalsOf(
-      { rate: { ratePerSecond: 50 }, first: { settings: { latencyMs: 20 }, ranges: { capacityPerSecond: [99, 101] } } },
-      2,
-    );
-    const wait = (capacity: number) => 1000 / (capacity - 50) - 1000 / capacity;
-    const slope = (Math.log(20 + wait(100.01)) - Math.log(20 + wait(99.99))) / (Math.log(100.01) - Math.log(99.99));
-    expect(elasticities(result, "mean")["first capacityPerSecond"]).toBeCloseTo(slope, 5);
-  });
-});
-
 describe("intervals from ranges", () => {
   it("for max throughput are proportional to the capacity's interval", () => {
     const result = intervalsOf({ first: { ranges: { capacityPerSecond: [60, 160] } } });
-    const { interval, likely, influences } = findMetric(result, "maxLoad");
+    const { interval, likely } = findMetric(result, "maxLoad");
     expect(likely).toBeCloseTo(100 / 80, 12);
     for (const [value, probability] of [
       [interval?.low, 0.05],
@@ -109,56 +62,21 @@ describe("intervals from ranges", () => {
       expect(value).toBeGreaterThan(between[0] ?? Number.NaN);
       expect(value).toBeLessThan(between[1] ?? Number.NaN);
     }
-    expect(influences).toHaveLength(1);
-    expect(influences[0]?.rankCorrelation).toBeCloseTo(1, 12);
-    expect(influences[0]?.atLow).toBeCloseTo(0.75, 12);
-    expect(influences[0]?.atHigh).toBeCloseTo(2, 12);
   });
 
-  it("report the probability that latency is unbounded", () => {
+  it("have no upper end for latency if over 5% of the samples are overloaded", () => {
     const result = intervalsOf({ first: { ranges: { capacityPerSecond: [60, 160] } } });
-    const { interval, influences } = findMetric(result, "p99");
+    const { interval } = findMetric(result, "p99");
     // Overload needs a capacity of at most 80. On the triangular range 60 to 160, that has probability 20² / (100 ·
     // 40).
-    expect(interval?.unboundedShare).toBeCloseTo(0.1, 2);
     expect(interval?.high).toBeNull();
     expect(interval?.low).toBeGreaterThan(0);
-    expect(influences[0]?.atLow).toBeNull();
-    expect(influences[0]?.rankCorrelation).toBeCloseTo(-1, 2);
-  });
-
-  it("list the possible bottlenecks with their probabilities", () => {
-    const ranges = { capacityPerSecond: [80, 120] };
-    const even = intervalsOf({ first: { ranges }, second: { ranges } }, 300);
-    expect(even.breaksFirst.map(({ share }) => share).reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 12);
-    for (const { share } of even.breaksFirst) expect(Math.abs(share - 0.5)).toBeLessThan(0.08);
-    const uneven = intervalsOf({
-      first: { ranges },
-      second: { settings: { capacityPerSecond: 400, latencyMs: 2.5 } },
-    });
-    expect(uneven.breaksFirst).toEqual([{ node: "first", share: 1 }]);
-  });
-
-  it("rank inputs by swing, and omit inputs that have no effect", () => {
-    const result = intervalsOf({
-      rate: { ratePerSecond: 50, ranges: { ratePerSecond: [45, 55] } },
-      first: { ranges: { capacityPerSecond: [70, 130], mtbfHours: [1000, 9000] } },
-      second: { settings: { capacityPerSecond: 1000, latencyMs: 1 }, ranges: { capacityPerSecond: [900, 1100] } },
-    });
-    const order = findMetric(result, "mean").influences.map(({ assumption }) => result.assumptions[assumption]?.id);
-    expect(order).toEqual(["first", "j", "second"]);
-    expect(
-      findMetric(result, "availability").influences.map(({ assumption }) => result.assumptions[assumption]?.setting),
-    ).toEqual(["mtbfHours"]);
-    const [widest] = findMetric(result, "mean").influences;
-    expect(widest?.rankCorrelation).toBeLessThan(-0.9);
   });
 
   it("are the same on every run, and use integer samples for integer settings", () => {
     const overrides = { first: { settings: { instances: 2 }, ranges: { instances: [1, 5], variability: [0.5, 2] } } };
     const result = intervalsOf(overrides);
     expect(intervalsOf(overrides)).toEqual(result);
-    expect(result.unusableSamples).toBe(0);
     const { interval } = findMetric(result, "maxLoad");
     // Each instance has a capacity of 100 req/s, and the load is 80 req/s.
     expect([1.25, 2.5, 3.75, 5, 6.25]).toContain(Number(interval?.low?.toPrecision(12)));
@@ -178,7 +96,7 @@ describe("intervals from ranges", () => {
 });
 
 describe("a random design with ranges", () => {
-  it("has numeric or unbounded metrics, ordered intervals, and no invalid samples", async () => {
+  it("has numeric or unbounded metrics and ordered intervals", async () => {
     await fc.assert(
       fc.property(randomDesign, ({ file, constructs }) => {
         // Skip designs with blocking I/O. They're slow to solve and add no coverage here.
@@ -197,9 +115,8 @@ describe("a random design with ranges", () => {
           ranges += 1;
         }
         if (!prepareAnalysis(design, catalog).ok) return;
-        const { samples = 0, unusableSamples = 0, figures = [] } = intervalReport(solvedStateOf(design, {}), 6) ?? {};
-        // A design without ranges has no samples.
-        expect([samples, unusableSamples]).toEqual([ranges === 0 ? 0 : 6, 0]);
+        const { figures = [] } = intervalReport(solvedStateOf(design, {}), 6) ?? {};
+        expect(figures.length > 0).toBe(ranges > 0);
         for (const { likely, ...interval } of figures) {
           for (const value of [likely, interval?.low, interval?.high]) {
             expect(value == null || value >= 0).toBe(true);

@@ -83,11 +83,6 @@ export function trafficWarnings(design: Design): readonly TrafficWarning[] {
   return [...rateWarnings(design), ...missed, ...warnings.filter((warning) => !isExplained(warning))];
 }
 
-/** Returns the `trafficWarnings` of the JSON output. */
-export function reportTrafficWarnings(design: Design): readonly Omit<TrafficWarning, "apply">[] {
-  return trafficWarnings(design).map(({ apply: _, ...warning }) => warning);
-}
-
 export function formatTrafficWarnings(design: Design): readonly string[] {
   return trafficWarnings(design).map(({ level, message, fix }) => `Traffic ${level}: ${message} ${fix}.`);
 }

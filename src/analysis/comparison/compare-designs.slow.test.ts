@@ -225,7 +225,7 @@ test("compares the downtime of one named journey if the least available one is r
   const before = sketchFrom("users reads 9/s -> api x2; staff reads 9/s -> admin app x1 -> s3");
   const kept = [...before.journeys].slice(0, 1);
   const row = compare(before, { ...before, journeys: new Map(kept) }).metrics.find(({ id }) => id === "downtime");
-  expect(row).toMatchObject({ verdict: "same", note: "Reads", releasedNote: "Users: reads" });
+  expect(row).toMatchObject({ verdict: "same", note: "Reads" });
 });
 
 test("leads with a warning if a removal disconnects components", () => {

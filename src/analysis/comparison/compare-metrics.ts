@@ -59,16 +59,14 @@ function compareDowntime(compared: VersionPair): MetricComparison {
   const [previousName, currentName] = namesBy(journeyName);
   // A label changes with the number of clients, so only the stored names show that the journey differs.
   const differs = Boolean(previousName && currentName) && previousName !== currentName;
-  const noteOf = ([previous = null, current = null]: readonly (string | null)[]): string | null =>
-    differs ? `${current}, was ${previous}` : (current ?? previous);
-  const row = compare(
+  const [previous = null, current = null] = namesBy(journeyLabel);
+  return compare(
     compared,
     "downtime",
     { of: "outages", id: journeyOf(compared.after)?.id ?? "", figure: "downtimeMinutesPerYear" },
     (version) => withTraffic(version, () => journeyOf(version)?.downtimeMinutesPerYear ?? 0),
-    { note: noteOf(namesBy(journeyLabel)) },
+    { note: differs ? `${current}, was ${previous}` : (current ?? previous) },
   );
-  return { ...row, releasedNote: noteOf(namesBy(journeyName)) };
 }
 
 /** Prefers the journey of the availability tile, unless another's downtime changes more than twice as much. */

@@ -20,8 +20,6 @@ export interface MetricComparison {
   readonly name: string;
   /** A note next to the metric's name, such as the percentile or the bottleneck. */
   readonly note: string | null;
-  /** The note with stored journey names, for JSON. Set only if the note names a journey. */
-  readonly releasedNote?: string | null;
   readonly before: ComparedValue;
   readonly after: ComparedValue;
   /** Significant digits of both values. */

@@ -3,142 +3,58 @@ import type { MetricReference } from "#src/analysis/metrics/definitions/explain-
 import type { SolvedState } from "#src/analysis/what-if/solved-state.ts";
 import type { Variant } from "#src/analysis/what-if/variant.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import type { InputReference } from "#src/core/results/likely-ranges.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { availabilityOf, resultOf } from "./measures.ts";
 import { seededSamples, solveWith, valueIn, valuesOf } from "./samples.ts";
-import { rankCorrelation, sampleQuantile } from "./sampling.ts";
+import { sampleQuantile } from "./sampling.ts";
 import { rangedInputs, type UncertainInput } from "./uncertain-inputs.ts";
 
-/** The effect of one input on one metric. Null means unbounded or undefined. */
-interface Influence {
-  /** An index into `assumptions`. */
-  readonly assumption: number;
-  readonly elasticity: number | null;
-  readonly atLow: number | null;
-  readonly atHigh: number | null;
-  readonly rankCorrelation: number | null;
+interface Interval {
+  readonly figure: TrackedMetric["figure"];
+  /** The central value, and the 5th and 95th percentiles over the samples. Null means unbounded. */
+  readonly likely: number | null;
+  readonly low: number | null;
+  readonly high: number | null;
 }
 
 /** The `intervals` field of `analyze --json`. Unlike likely ranges, it varies only the ranges that the design sets. */
 export interface IntervalReport {
-  readonly load: number;
-  readonly samples: number;
-  /** Always 1. Each input's samples have a fixed seed. */
-  readonly seed: number;
-  /** Samples whose settings conflict. */
-  readonly unusableSamples: number;
-  readonly assumptions: readonly (InputReference & Readonly<Record<"low" | "likely" | "high", number>>)[];
-  /** `low` and `high` are the 5th and 95th percentiles over the samples. Null means unbounded. */
-  readonly figures: readonly {
-    readonly figure: MetricReference;
-    readonly likely: number | null;
-    readonly low: number | null;
-    readonly high: number | null;
-    readonly unboundedShare: number;
-    readonly influences: readonly Influence[];
-  }[];
-  /** The fraction of samples in which each component is the bottleneck, in descending order. */
-  readonly breaksFirst: readonly { readonly node: string; readonly share: number }[];
+  readonly figures: readonly Interval[];
 }
 
 const maxInputs = 300;
-/** The change in an input's logarithm for estimating a slope. The error is its square. */
-const elasticityStep = 1e-4;
-/** Smaller relative changes are rounding errors. */
-const noise = 1e-9;
 
-/** Solves every sample, and each input alone. Returns null if the design sets no ranges. */
+/** Solves every sample. Returns null if the design sets no ranges. */
 export function intervalReport(solved: SolvedState, count = 200): IntervalReport | null {
   const inputs = rangedInputs(solved).slice(0, maxInputs);
   if (inputs.length === 0) return null;
   const state = { ...solved, design: withExplicitRates(solved.design) };
   const metrics = trackedMetrics(state);
   // Only the values are kept, because hundreds of solved designs wouldn't fit in memory.
-  function measure(varied: readonly UncertainInput[], valueFor: (input: UncertainInput) => number) {
+  function measure(varied: readonly UncertainInput[], valueFor: (input: UncertainInput) => number): number[] | null {
     const variant = solveWith(state, varied, valueFor);
-    return (
-      variant && { values: metrics.map(({ read }) => read(variant)), bottleneck: variant.analysis.breaksFirst[0]?.node }
-    );
+    return variant && metrics.map(({ read }) => read(variant));
   }
-  const base = measure([], ({ value }) => value);
+  const central = measure([], ({ value }) => value);
   const samples = seededSamples(count);
-  const results = valuesOf((sample) => sample, count).flatMap((sample) => {
-    const result = measure(inputs, (input) => valueIn(samples, input, sample));
-    return result === null ? [] : { ...result, sample };
-  });
-  const alone = inputs.map((input) => {
-    const at = (value: number) => (value === input.value ? base : measure([input], () => value));
-    const [below, above] = neighborsOf(input);
-    return {
-      step: Math.log(above / below),
-      outcomes: [at(below), at(above), ...input.range.map((end) => at(end) ?? base)],
-      drawn: results.map(({ sample }) => valueIn(samples, input, sample)),
-    };
-  });
-  const summaries = (results.length === 0 ? [] : metrics).map(({ figure }, index) => {
-    const metricIn = (result: typeof base): number => result?.values[index] ?? Number.NaN;
-    const [values, likely] = [results.map(metricIn), finiteOrNull(metricIn(base))];
-    const influences = alone.map(({ step, outcomes, drawn }, assumption): Influence => {
-      const [below, above, atLow = null, atHigh = null] = outcomes.map(metricIn);
-      return {
-        assumption,
-        elasticity: finiteOrNull(Math.log(Number(above) / Number(below)) / step),
-        atLow: finiteOrNull(atLow),
-        atHigh: finiteOrNull(atHigh),
-        rankCorrelation: rankCorrelation(drawn, values),
-      };
-    });
+  const results = valuesOf((sample) => sample, count)
+    .map((sample) => measure(inputs, (input) => valueIn(samples, input, sample)))
+    .filter((result) => result !== null);
+  if (results.length === 0) return { figures: [] };
+  const figures = metrics.map(({ figure }, index): Interval => {
+    const values = results.map((result) => result[index] ?? Number.NaN);
     return {
       figure,
-      likely,
+      likely: finiteOrNull(central?.[index] ?? null),
       low: finiteOrNull(sampleQuantile(values, 0.05)),
       high: finiteOrNull(sampleQuantile(values, 0.95)),
-      unboundedShare: values.filter((value) => value === Number.POSITIVE_INFINITY).length / values.length,
-      influences: influences
-        .filter((each) => swingOf(each) > noise * Number(likely) || steepnessOf(each) > noise)
-        .sort((a, b) => swingOf(b) - swingOf(a) || steepnessOf(b) - steepnessOf(a)),
     };
   });
-  return {
-    load: state.report.load,
-    samples: count,
-    seed: 1,
-    unusableSamples: count - results.length,
-    assumptions: inputs.map(({ of, id, setting, value: likely, range: [low, high] }) => ({
-      of,
-      id,
-      setting,
-      low,
-      likely,
-      high,
-    })),
-    figures: summaries,
-    breaksFirst: [...Map.groupBy(results, ({ bottleneck }) => bottleneck)]
-      .flatMap(([node, { length }]) => (node === undefined ? [] : { node, share: length / results.length }))
-      .sort((a, b) => b.share - a.share || (a.node < b.node ? -1 : 1)),
-  };
-}
-
-const swingOf = ({ atLow, atHigh }: Influence): number =>
-  Math.abs((atHigh ?? Number.MAX_VALUE) - (atLow ?? Number.MAX_VALUE));
-
-const steepnessOf = ({ elasticity }: Influence): number => Math.abs(Number(elasticity));
-
-/** Returns the values just below and above an input's. One that's out of bounds stays at the input's value. */
-function neighborsOf({
-  value,
-  field: { input, minimum = 0, maximum = Number.MAX_VALUE },
-}: UncertainInput): [number, number] {
-  const toward = (sign: number): number => {
-    const next = input === "integer" ? value + sign : value * Math.exp(sign * elasticityStep);
-    return next > 0 && next >= minimum && next <= maximum ? next : value;
-  };
-  return [toward(-1), toward(1)];
+  return { figures };
 }
 
 interface TrackedMetric {
-  readonly figure: MetricReference;
+  readonly figure: Extract<MetricReference, { readonly of: "design" | "journey" | "node" }>;
   /** Infinity means unbounded. */
   read(variant: Variant): number;
 }

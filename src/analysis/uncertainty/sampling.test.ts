@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { sumBy } from "#src/core/util/collections.ts";
 import { seededRandom } from "#src/core/util/random.ts";
-import { rankCorrelation, sampleQuantile, stratifiedSample, triangularQuantile } from "./sampling.ts";
+import { sampleQuantile, stratifiedSample, triangularQuantile } from "./sampling.ts";
 
 function latinHypercube(samples: number, dimensions: number, seed: number) {
   const columns = Array.from({ length: dimensions }, (_, index) => stratifiedSample(samples, seed + index));
@@ -45,11 +46,9 @@ describe("stratifiedSample", () => {
     expect(latinHypercube(50, 3, 1)).toEqual(latinHypercube(50, 3, 1));
     expect(latinHypercube(50, 3, 1)).not.toEqual(latinHypercube(50, 3, 2));
     const points = latinHypercube(1000, 2, 3);
-    const correlation = rankCorrelation(
-      points.map(([x = 0]) => x),
-      points.map(([, y = 0]) => y),
-    );
-    expect(Math.abs(correlation ?? 1)).toBeLessThan(4 / Math.sqrt(1000));
+    // Each dimension is uniform on (0, 1), with mean 1/2 and variance 1/12.
+    const correlation = (12 * sumBy(points, ([x = 0, y = 0]) => (x - 0.5) * (y - 0.5))) / points.length;
+    expect(Math.abs(correlation)).toBeLessThan(4 / Math.sqrt(1000));
   });
 
   it("estimates the mean of a sum much more accurately than independent sampling", () => {
@@ -97,32 +96,5 @@ describe("sampleQuantile", () => {
     expect(sampleQuantile(sample, 0.2)).toBeCloseTo(1.6, 12);
     expect(sampleQuantile(sample, 0.5)).toBe(Number.POSITIVE_INFINITY);
     expect(sampleQuantile(sample, 1)).toBe(Number.POSITIVE_INFINITY);
-  });
-});
-
-describe("rankCorrelation", () => {
-  it("is 1 for any increasing relation and −1 for any decreasing one", () => {
-    const x = [1, 2, 3, 4, 5];
-    expect(rankCorrelation(x, x.map(Math.exp))).toBeCloseTo(1, 12);
-    expect(
-      rankCorrelation(
-        x,
-        x.map((value) => 1 / value),
-      ),
-    ).toBeCloseTo(-1, 12);
-  });
-
-  it("equals 1 − 6Σd²/n(n²−1) without ties, and uses mid-ranks for ties", () => {
-    const left = [86, 97, 99, 100, 101, 103, 106, 110, 112, 113];
-    const right = [2, 20, 28, 27, 50, 29, 7, 17, 6, 12];
-    expect(rankCorrelation(left, right)).toBeCloseTo(-29 / 165, 12);
-    // The ranks 1, 2.5, 2.5, 4 and 1, 3, 2, 4 have the correlation 4.5 / sqrt(4.5 · 5).
-    expect(rankCorrelation([1, 2, 2, 3], [1, 3, 2, 4])).toBeCloseTo(4.5 / Math.sqrt(4.5 * 5), 12);
-  });
-
-  it("ranks infinities last, and returns null if a sample is constant", () => {
-    const infinite = Number.POSITIVE_INFINITY;
-    expect(rankCorrelation([1, 2, 3, 4], [1, 2, infinite, infinite])).toBeGreaterThan(0.9);
-    expect(rankCorrelation([1, 2, 3], [5, 5, 5])).toBeNull();
   });
 });

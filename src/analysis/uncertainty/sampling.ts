@@ -1,5 +1,3 @@
-import { sumBy } from "#src/core/util/collections.ts";
-import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 
 /**
@@ -45,18 +43,4 @@ export function triangularQuantile(low: number, likely: number, high: number, pr
   return probability <= atMode
     ? low + Math.sqrt(probability * width * (likely - low))
     : high - Math.sqrt((1 - probability) * width * (high - likely));
-}
-
-/** Spearman's rank correlation (American Journal of Psychology 15, 1904). Returns null if either sample is constant. */
-export function rankCorrelation(left: readonly number[], right: readonly number[]): number | null {
-  const dot = (a: readonly number[], b: readonly number[]): number =>
-    sumBy(a, (rank, index) => rank * Number(b[index]));
-  const [a, b] = [centeredRanks(left), centeredRanks(right)];
-  return finiteOrNull(dot(a, b) / Math.sqrt(dot(a, a) * dot(b, b)));
-}
-
-/** Ties get their mean rank. */
-function centeredRanks(values: readonly number[]): readonly number[] {
-  const sorted = Float64Array.from(values).sort();
-  return values.map((value) => sorted.indexOf(value) + sorted.lastIndexOf(value) - (values.length - 1));
 }

@@ -31,7 +31,7 @@ export interface Percentiles {
 
 type MeanAndP99 = Pick<Percentiles, "mean" | "p99">;
 
-/** Analysis results, keyed by design IDs. `analyze --json` prints this object. */
+/** Analysis results, keyed by design IDs. */
 export interface AnalysisReport {
   readonly format: "plimsoll-analysis";
   readonly version: 1;

@@ -24,7 +24,7 @@ type MeanAndP99 = Pick<MeasuredPercentiles, "mean" | "p99">;
 /** Values by failure cause. Includes only causes that occurred. */
 export type ByCause = Readonly<Partial<Record<FailureCause, number>>>;
 
-/** Simulation results, keyed by design IDs. Rates are means across runs. `simulate --json` prints this object. */
+/** Simulation results, keyed by design IDs. Rates are means across runs. */
 export interface SimulationReport {
   readonly format: "plimsoll-simulation";
   readonly version: 1;

@@ -1,4 +1,4 @@
-// Raw values of the congested solution. They're released JSON fields, and inputs to refinement and calibration.
+// Raw values of the congested solution. They're inputs to refinement and calibration, and JSON has some.
 // Views take an `AnalysisReport`, whose type hides them, and read `outcome`, `state`, and demand instead.
 import type { AnalysisReport, JourneyReport, NodeReport } from "./analysis-report.ts";
 

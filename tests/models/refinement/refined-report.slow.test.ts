@@ -5,7 +5,7 @@ import { applyRefinement, computeRefinement } from "#src/analysis/compile/refine
 import { findModelGaps } from "#src/analysis/compile/refinement/find-model-gaps.ts";
 import { describeRefinement } from "#src/analysis/metrics/text/describe-refinement.ts";
 import { refinedReport } from "#src/analysis/report/refined-report.ts";
-import { analysisJson } from "#src/api/analysis-json.ts";
+import { analysisJson } from "#src/api/json/analysis-json.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { headlineTiles } from "#src/analysis/metrics/headline-tiles.ts";
 import { describeWorstShare, formatOutcome, formatWorstShare } from "#src/analysis/metrics/text/outcome-text.ts";
 import { likelyRanges } from "#src/analysis/uncertainty/likely-ranges.ts";
-import { analysisJson } from "#src/api/analysis-json.ts";
+import { analysisJson } from "#src/api/json/analysis-json.ts";
 import { formatSummary } from "#src/cli/analysis-summary.ts";
 import { journeyLabel } from "#src/core/design/names.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";

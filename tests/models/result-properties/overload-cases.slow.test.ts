@@ -4,7 +4,7 @@ import { leadFixes } from "#src/analysis/advice/lead-fixes.ts";
 import { formatLead } from "#src/analysis/metrics/text/lead-sentence.ts";
 import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { otherRisks } from "#src/analysis/risks/other-risks.ts";
-import { withArrivalRates } from "#src/api/with-arrival-rates.ts";
+import { analysisJson } from "#src/api/json/analysis-json.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { required } from "#src/core/util/required.ts";
@@ -19,41 +19,20 @@ function solve(design: Design) {
   return { analysis, report: fullReportAt(analysis, catalog, 1) };
 }
 
-test("JSON has the rates that get past an overload, and views have the demand", () => {
-  const text = [
-    "users reads 4000/s -> api x1",
-    "api -> stripe: on read 1%",
-    "api -> orders (postgres) with 1 read replica: 1 KB responses",
-  ].join("\n");
-  const { analysis, report } = solve(sketchFrom(text));
-  const ratesOf = ({ nodes, edges }: typeof report) => [
-    findById(nodes, "stripe")?.rateLimit?.askedPerSecond,
-    findById(nodes, "stripe")?.rateLimit?.utilization,
-    findById(nodes, "orders/replicas")?.readsPerSecond,
-    findById(edges, "api-to-orders")?.bytesPerSecond,
-  ];
-  const demands = ratesOf(report);
-  const arrivals = ratesOf(withArrivalRates(analysis, report));
-  for (const [index, rate] of arrivals.entries()) expect(Number(rate) / Number(demands[index])).toBeCloseTo(0.5);
+test("a connection's bytes in JSON are those that get past an overload, and views have the demand", () => {
+  const state = solveState(sketchFrom("users reads 4000/s -> api x1\napi -> orders (postgres): 1 KB responses"));
+  const sent = findById(analysisJson(state, state.report, state.design).edges, "api-to-orders");
+  const demand = findById(state.report.edges, "api-to-orders");
+  expect(Number(sent?.bytesPerSecond) / Number(demand?.bytesPerSecond)).toBeCloseTo(0.5);
 });
 
-test("JSON evidence of a retry storm counts the retries", () => {
-  const { analysis, report } = solve(sketchFrom("users 3990/s -> api x9\napi -> backend x2: timeout 100ms, 2 retries"));
-  const { risks } = withArrivalRates(analysis, report);
-  const storm = risks.find(({ rule }) => rule === "retries.unstable");
-  expect(storm?.evidence["arrivalsPerSecond"]).toBeCloseTo(3 * 3990, 0);
-});
-
-test("JSON evidence of a quota counts the calls that get past an overload, and the editor's has the demand", () => {
-  const { analysis, report } = solve(sketchFrom("users writes 4000/s -> api x1\napi -> stripe: 10%"));
-  const evidenceOf = ({ risks }: typeof report) => risks.find(({ rule }) => rule === "external.rate-limited")?.evidence;
-  const ratesOf = (calls: number) => ({
-    callsPerSecond: expect.closeTo(calls, 0),
-    refusedPerSecond: expect.closeTo(calls - 100, 0),
-    shareRefused: expect.closeTo(1 - 100 / calls),
+test("the evidence of a quota has the demand, even behind an overload", () => {
+  const { risks } = solve(sketchFrom("users writes 4000/s -> api x1\napi -> stripe: 10%")).report;
+  expect(risks.find(({ rule }) => rule === "external.rate-limited")?.evidence).toMatchObject({
+    callsPerSecond: expect.closeTo(400, 0),
+    refusedPerSecond: expect.closeTo(300, 0),
+    shareRefused: expect.closeTo(0.75),
   });
-  expect(evidenceOf(report)).toMatchObject(ratesOf(400));
-  expect(evidenceOf(withArrivalRates(analysis, report))).toMatchObject(ratesOf(200));
 });
 
 test.each([

@@ -119,11 +119,8 @@ test("a pooler passes on the writes that end a call loop", () => {
   expect(utilizations[1]).toBeGreaterThanOrEqual(0.99 * (utilizations[0] ?? 1));
 });
 
-test("compares a resize with the replicas that would last as long, without using them", () => {
+test("resizes a database instead of adding replicas that would last as long", () => {
   const design = sketchFrom("users reads 5000/s writes 50/s -> api -> postgres (multi-az)");
-  const step = planOf(design, 10).steps.find(({ runnerUp }) => runnerUp !== null);
-  expect(step?.change.moves.map(({ type }) => type)).toContain("larger-machine");
-  expect(step?.runnerUp?.move.type).toBe("read-replicas");
-  expect(step?.change.moves.map(({ type }) => type)).not.toContain("read-replicas");
-  expect(step?.runnerUp?.monthlyCost).not.toBe(step?.runnerUp?.chosenMonthlyCost);
+  const types = planOf(design, 10).steps.flatMap(({ change }) => change.moves.map(({ type }) => type));
+  expect(types.find((type) => type === "larger-machine" || type === "read-replicas")).toBe("larger-machine");
 });

@@ -108,7 +108,7 @@ export function compareSwap({ target, changed, before, after, fixed }: SolvedSwa
   return { ...comparison, rows: [...comparison.rows, ...ownRows] };
 }
 
-/** Returns a comparison's rows as the released fields of an answer. */
+/** Returns a comparison's rows as the rows of an answer, without the secondary ones. */
 export function toAnswerRows({ rows }: OptionComparison): readonly AnswerRow[] {
   return rows
     .filter(({ isSecondary }) => !isSecondary)

@@ -40,16 +40,3 @@ export function markGuessedRoutes(design: Design, tiles: MetricTiles): MetricTil
   }
   return marked;
 }
-
-/** Adds `handledBy` to the journeys of the JSON output. */
-export function withHandledBy(design: Design, report: AnalysisReport): AnalysisReport {
-  const journeys = report.journeys.map((journey) => {
-    const found = handledByOf(design, journey.id);
-    if (found === null) return journey;
-    return {
-      ...journey,
-      handledBy: { nodes: found.current.flatMap(({ copyIds }) => copyIds), isGuess: found.isGuess },
-    };
-  });
-  return { ...report, journeys };
-}

@@ -1,23 +1,13 @@
 import { hasRequests } from "#src/analysis/compile/results/journey-latencies.ts";
 import { withoutScheduledJobs } from "#src/analysis/metrics/worst-journey.ts";
 import { addUnits } from "#src/analysis/remedies/raise-limits.ts";
-import {
-  changeKey,
-  finalChange,
-  isGradual,
-  isRoutine,
-  membersOf,
-  type Need,
-  type Remedy,
-} from "#src/analysis/remedies/remedy.ts";
-import { firstRemedy } from "#src/analysis/remedies/remedy-catalog.ts";
+import { changeKey, finalChange, isGradual, isRoutine, type Need, type Remedy } from "#src/analysis/remedies/remedy.ts";
 import { RemedyContext } from "#src/analysis/remedies/remedy-context.ts";
 import type { Trial } from "#src/analysis/remedies/usages.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isScheduledJourney } from "#src/core/design/queries.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { ascending, keyBy, maxBy, minBy, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -26,7 +16,7 @@ import { required } from "#src/core/util/required.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { type AppliedRemedy, type Fit, fitLoad, type Search, type Sizer } from "./fit-load.ts";
 import { editedDesign, withChosenSizes, withinStep } from "./plan-sizer.ts";
-import type { Bottleneck, PlanMetrics, PlannedMove, RunnerUp, ScalingStep } from "./scaling-plan.ts";
+import type { Bottleneck, PlanMetrics, PlannedMove, ScalingStep } from "./scaling-plan.ts";
 import { sizeRanges } from "./size-ranges.ts";
 import { type SloMiss, sloLatencyMs } from "./slo-misses.ts";
 import { describeServerLimit, storedDataOf } from "./stored-data.ts";
@@ -75,7 +65,6 @@ export function* buildStep(sizer: Sizer, today: Trial, stage: Stage): Search<Sca
     costDigits: digits,
     startingMonthlyCost: start.trial.cost().monthlyTotal,
     ...slowestOf(end.trial),
-    runnerUp: yield* runnerUpOf(sizer, stage, upFront),
     design: withChosenSizes(today, end.trial),
     drafts: { start: draft, end: editedDesign(end.trial) },
   };
@@ -97,44 +86,6 @@ function moveOf({ before, end }: Stage, { remedy, need, dueAt }: AppliedRemedy):
   const assumptions = data ? [describeServerLimit(data), ...remedy.assumptions] : remedy.assumptions;
   const neededAtLoad = floorLoad(clamp(dueAt, before.trial.load, end.trial.load));
   return { type, node, ...(members && { members }), title, tradeOff, assumptions, neededAtLoad };
-}
-
-/** Compares the first change that has an alternative with that alternative, at the start of the step. */
-function* runnerUpOf(sizer: Sizer, stage: Stage, upFront: readonly AppliedRemedy[]): Search<RunnerUp | null> {
-  const context = new RemedyContext(stage.before.trial, sizer.given);
-  const chosen = upFront.map(({ remedy }) => remedy);
-  for (const change of upFront.filter(({ remedy }) => context.design.nodes.has(remedy.node))) {
-    const other = alternativeTo(context, change, stage.end);
-    if (other === null) continue;
-    const kept = chosen.filter(({ type, node }) => type !== change.remedy.type || node !== change.remedy.node);
-    const own = metricsOf((yield* startOf(sizer, stage, draftWith(stage, [...kept, other]))).trial);
-    const planned = metricsOf((yield* startOf(sizer, stage, draftWith(stage, chosen))).trial);
-    return {
-      move: moveOf(stage, { ...change, remedy: other }),
-      load: stage.before.trial.load,
-      monthlyCost: own.monthlyCost,
-      p99Ms: own.p99Ms,
-      chosenMonthlyCost: planned.monthlyCost,
-      chosenP99Ms: planned.p99Ms,
-      reason: Number(own.monthlyCost) > Number(planned.monthlyCost) ? "cost" : "effort",
-    };
-  }
-  return null;
-}
-
-/**
- * Returns another type of remedy that would last as long as one of a step's changes. It never changes the plan.
- * @param context The design before the step
- */
-function alternativeTo(context: RemedyContext, change: AppliedRemedy, end: Fit): Remedy | null {
-  const { remedy, need, dueAt } = change;
-  // A plan shards only if nothing else lasts.
-  if (need?.resource !== "capacity" || isGradual(remedy) || remedy.type === "shards") return null;
-  const excess = end.trial.load / dueAt;
-  const isUsed = ({ type, node }: Remedy): boolean =>
-    end.applied.some((each) => each.remedy.type === type && membersOf(each.remedy).includes(node));
-  const isAlternative = (other: Remedy): boolean => !exceedsTarget(other.remaining * excess, 1) && !isUsed(other);
-  return firstRemedy(context, { ...need, utilization: need.target * excess }, isAlternative);
 }
 
 /** Lists each change that takes more than a deployment once, with its final size, in the order that they're due. */
@@ -180,7 +131,6 @@ export function noticeStep(design: Design, load: number, bottleneck: Bottleneck 
     monthlyCost: null,
     startingMonthlyCost: null,
     p99Ms: null,
-    runnerUp: null,
     design,
   };
 }

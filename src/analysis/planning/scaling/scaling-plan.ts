@@ -65,8 +65,6 @@ export interface ScalingStep {
   readonly p99Ms: number | null;
   /** The ID of that journey. */
   readonly slowestJourney?: string | undefined;
-  /** Only the JSON form shows it. */
-  readonly runnerUp: RunnerUp | null;
   /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
   readonly design: Design;
   /** The designs whose auto counts follow the load: before any other count grows, and at `toLoad`. A notice has none. */
@@ -145,18 +143,6 @@ export interface SizeRange {
   readonly prerequisite?: string;
   /** The instance types for a range of vCPUs, if the component names its machine. */
   readonly machines?: { readonly from: string; readonly to: string };
-}
-
-/** Another way to relieve a component. Both options are solved at the same `load`. */
-export interface RunnerUp {
-  readonly move: PlannedMove;
-  readonly load: number;
-  readonly monthlyCost: number | null;
-  readonly p99Ms: number | null;
-  readonly chosenMonthlyCost: number | null;
-  readonly chosenP99Ms: number | null;
-  /** Why it isn't chosen: it costs more, or it takes more work. */
-  readonly reason: "cost" | "effort";
 }
 
 export interface ScalingStop {

@@ -31,7 +31,6 @@ const step = (fromLoad: number, toLoad: number, design: Design): ScalingStep => 
   monthlyCost: null,
   startingMonthlyCost: null,
   p99Ms: null,
-  runnerUp: null,
 });
 const steps = [step(1, 10, designWith("api")), step(10, 100, designWith("api", "cache"))];
 const plan: ScalingPlan = { load: 100, headroom: 0.3, steps, stop: null, notes: [], toMeasure: [] };
