@@ -36,6 +36,13 @@ interface PrintedDrill extends Drill {
   readonly alike: readonly string[];
 }
 
+interface Checklist {
+  readonly node: string;
+  /** The number of unanswered questions. */
+  readonly open: number;
+  readonly items: readonly ChecklistItem[];
+}
+
 /**
  * Prints the failure drill and checklist for each component, or only for the component or location with the given ID.
  */
@@ -68,20 +75,29 @@ export async function printDrills(
     const items = checklistOf(context, outageAnalysis, node);
     return items === null ? [] : [{ node, open: countOpenQuestions(items), items }];
   });
+  const { solved, relieved } = outageAnalysis;
+  const note = relieved ? asIfFixedNote(design, relieved) : undefined;
   if (json) {
-    const jsonDrills = drills.map(({ consequence: _, ...drill }) => drill);
-    const { solved, relieved } = outageAnalysis;
-    print(formatJson({ format: "plimsoll-drill", version: 1, load, solved, relieved, drills: jsonDrills, checklists }));
+    const results = { drills: drills.map(toDrillJson), checklists: checklists.map(toChecklistJson) };
+    print(formatJson({ format: "plimsoll-drill", version: 1, load, solved, note, ...results }));
     return;
   }
   print(
     [
       formatSubject(design, load),
-      ...(outageAnalysis.relieved ? [asIfFixedNote(design, outageAnalysis.relieved)] : []),
+      ...(note === undefined ? [] : [note]),
       ...drills.map((drill) => formatDrill(design, drill)),
-      ...checklists.map(({ node, open, items }) => formatChecklist(nodeName(design, node), open, items)),
+      ...checklists.map((checklist) => formatChecklist(design, checklist)),
     ].join("\n\n"),
   );
+}
+
+function toDrillJson({ node, extent, title, answers, own, alike }: PrintedDrill): object {
+  return { node, extent, title, answers, own, alike };
+}
+
+function toChecklistJson({ node, open, items }: Checklist): object {
+  return { node, open, items: items.map(({ question, state, text }) => ({ question, state, text })) };
 }
 
 function formatDrill(design: Design, drill: PrintedDrill): string {
@@ -90,9 +106,9 @@ function formatDrill(design: Design, drill: PrintedDrill): string {
   return [title, ...writeText(drillList(design, drill))].join("\n");
 }
 
-function formatChecklist(name: string, open: number, items: readonly ChecklistItem[]): string {
+function formatChecklist(design: Design, { node, open, items }: Checklist): string {
   return [
-    `${name}: ${formatCount(open)} of ${formatCount(items.length)} questions unanswered`,
+    `${nodeName(design, node)}: ${formatCount(open)} of ${formatCount(items.length)} questions unanswered`,
     ...items.map(
       ({ question, state, text }) => `  ${state === "open" ? "?" : " "} ${checklistTitles[question]} ${text}`,
     ),

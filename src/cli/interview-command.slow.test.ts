@@ -25,7 +25,7 @@ test("interview judge lists the paths and roles that it assumed for a text file"
   expect(exitCode).toBe(1);
 });
 
-test("interview judge --json adds roles and paths to each condition's released fields", async () => {
+test("interview judge --json gives each condition its roles and paths", async () => {
   const [, output] = await judge({ json: true });
   expect(JSON.parse(output)).toContainEqual(
     expect.objectContaining({

@@ -9,13 +9,12 @@ import { evaluateConditions, isScored } from "#src/features/interview/model/eval
 import { adoptJourneys } from "#src/features/interview/model/evaluation/sketch/adopt-journeys.ts";
 import { describeReading } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import { designToQuestion } from "#src/features/interview/model/goals/design-to-question.ts";
-import { flattenTest } from "#src/features/interview/model/questions/journey-keywords.ts";
 import { hasOwnJourneys, type Level, type Question } from "#src/features/interview/model/questions/question.ts";
 import { loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
-import { withDataFlows } from "#src/features/interview/model/questions/question-entities.ts";
 import { withPromptJourneys } from "#src/features/interview/model/steps/own-journeys.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import { exitCodeFor, InvalidInputError } from "./cli-errors.ts";
+import { toConditionJson } from "./interview-json.ts";
 import { listQuestions } from "./list-questions.ts";
 import { prepareDesign, readBytes, readDesign } from "./read-design.ts";
 import { resolveQuestion } from "./resolve-question.ts";
@@ -35,7 +34,7 @@ export async function printQuestions(
 ): Promise<void> {
   if (id === undefined) return print(listQuestions(search, json));
   const question = await resolveQuestion(id);
-  if (json) return print(formatJson(withDataFlows(question)));
+  if (json) return print(formatJson(question));
   const { title, asks, facts, numbers } = question;
   print(
     [
@@ -82,17 +81,7 @@ async function evaluateDesign(
   const reading = readingOf(analyzed);
   const results = evaluateConditions(analyzed, question, spec, options.level);
   if (options.json) {
-    const rows = results.map(({ id, dimension, from, says, test, isGeneral, result: { isMissing: _, ...result } }) => {
-      const tests = flattenTest(test);
-      const roles = reading.roles.filter((role) =>
-        tests.some((one) => "parts" in one && one.parts?.includes(`@${role.id}`)),
-      );
-      const paths = reading.paths.filter((path) =>
-        tests.some((one) => "journey" in one && one.journey === path.journey),
-      );
-      return { id, dimension, from, says, ...result, isScored: isScored(isGeneral, result.holds), roles, paths };
-    });
-    print(formatJson(rows));
+    print(formatJson(results.map((condition) => toConditionJson(condition, reading))));
   } else {
     const routes = [...design.journeys.values()].map(({ route }) => route);
     const unused = [...typed.journeys.values()]

@@ -8,7 +8,16 @@ import { formatJson } from "./standard-streams.ts";
 export function listQuestions(search: string, asJson: boolean): string {
   const matches = searchQuestions(search);
   if (asJson)
-    return formatJson(matches.map(({ entry, relatedTo }) => ({ ...entry, ...(relatedTo !== null && { relatedTo }) })));
+    return formatJson(
+      matches.map(({ entry: { id, title, levels, aliases, related }, relatedTo }) => ({
+        id,
+        title,
+        levels,
+        aliases,
+        related,
+        relatedTo: relatedTo ?? undefined,
+      })),
+    );
   if (matches.length === 0) return `No question matches "${search}". Try fewer words, or omit --search to list all.`;
   const rows = matches.map(({ entry, relatedTo }) => ({
     Question: entry.id,

@@ -192,7 +192,7 @@ export function evaluateCondition(
 }
 
 /**
- * An overloaded sketch fails only the condition about load, which caps the level, and the others assume that it's fixed.
+ * An overloaded sketch fails only the condition about load, which is a major flaw, and the others assume that it's fixed.
  * A default latency, which the candidate never saw, fails nothing.
  */
 function evaluateFairly(test: Test, analyzed: AnalyzedDesign): CheckResult {

@@ -46,7 +46,7 @@ export interface CheckResult {
   readonly advice?: string;
   /** For a failed condition: a key that is equal for conditions with the same root cause. */
   readonly cause?: string;
-  /** Set if the failure caps the level at junior, whatever the other checks show. */
+  /** Set if the failure is a major flaw, which comes first among the gaps. */
   readonly capsLevel?: true;
   /** Set if the components pass the test, but the candidate hasn't shown this key idea. */
   readonly keyIdea?: string;

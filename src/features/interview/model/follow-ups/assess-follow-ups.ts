@@ -47,7 +47,6 @@ export function assessAnswer(log: Log, question: QuestionState): Assessment {
   return {
     id: questionItemId(asked),
     phase: "deepen",
-    area: "technical-depth",
     from: "senior",
     title: asked.text,
     dimension: asked.dimension,

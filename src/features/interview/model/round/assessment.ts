@@ -2,13 +2,10 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
 import type { FollowUpQuestion } from "./follow-up-question.ts";
 
-export type ReviewArea = "problem-navigation" | "solution-design" | "technical-depth";
-
 /** The result of one check, answer, or failure event. */
 export interface Assessment {
   readonly id: string;
   readonly phase: Phase;
-  readonly area: ReviewArea;
   /** The lowest level that must meet this item. */
   readonly from: Level;
   /** The expectation, such as "Every journey has an endpoint". */

@@ -18,7 +18,6 @@ export function assessDeepDive(recording: Recording, round: Round, dive: DeepDiv
   return {
     id: deepDiveStep(dive.id),
     phase: "deepen",
-    area: "technical-depth",
     from: "senior",
     title: dive.title,
     source: "computed",

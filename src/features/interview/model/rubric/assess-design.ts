@@ -15,7 +15,7 @@ import { minuteOf } from "../round/phases.ts";
 import { type DraftItem, noDesignCause, unconfirmedCause } from "./review-item.ts";
 
 /** The journey's ID completes the ID of the item that checks whether its requests succeed. */
-export const journeyItemPrefix = conditionItem("common answered-");
+const journeyItemPrefix = conditionItem("common answered-");
 
 export function assessConditions(
   recording: Recording,
@@ -32,21 +32,16 @@ export function assessConditions(
   });
 }
 
-function assessCondition({ level, question }: Recording, condition: ConditionHistory): DraftItem {
+function assessCondition({ level }: Recording, condition: ConditionHistory): DraftItem {
   const { dimension, from, says, result, sinceMs } = condition;
   const id = conditionItem(condition.id);
   const since = sinceMs === 0 ? "from the start" : sinceMs === null ? "" : `since minute ${minuteOf(sinceMs)}`;
 
   const advice = result.advice ?? condition.advice ?? `Change the design so that ${inSentence(says)}.`;
-  // A repair question's own conditions say whether the incident is fixed.
-  const isRepair =
-    question.kind === "repair" && dimension !== "reasons" && question.expects.some((own) => own.id === condition.id);
   return {
     id,
-    capsLevel: result.capsLevel ?? (isRepair && appliesAtLevel(from, "mid")),
     kind: "condition",
     phase: "draw",
-    area: "solution-design",
     dimension,
     from,
     title: says,

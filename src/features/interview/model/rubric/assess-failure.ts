@@ -30,7 +30,6 @@ export function assessFailure(recording: Recording, round: Round, thrown: Thrown
     ...(question && { asked: question.asked }),
     id: `ball ${curveball.id}`,
     phase: "deepen",
-    area: "technical-depth",
     dimension: requirementChangeDimension(curveball) ?? "failure",
     from: "senior",
     title: curveball.says,

@@ -94,24 +94,13 @@ test("evidence gives the minute from which each condition was met until the end"
   });
 });
 
-test("a condition counts as helped after a hint but not after revealing metrics, and a topic counts only before the first database", () => {
-  const [shown, asked, hint] = [
-    { type: "figures", shown: true },
-    { type: "topic", topic: "load" },
-    { type: "hint", item: "condition cached", level: 1, text: "" },
-  ] as const;
+test("a topic counts only before the first database", () => {
+  const asked = { type: "topic", topic: "load" } as const;
   const [first, later] = [
-    evidenceOf(appendSteps(empty, asked, hint, reference)),
-    evidenceOf(appendSteps(empty, shown, reference, asked)),
+    evidenceOf(appendSteps(empty, asked, reference)),
+    evidenceOf(appendSteps(empty, reference, asked)),
   ];
-  const summarize = (evidence: readonly ReviewItem[]) => [
-    withId(evidence, "condition cached")?.isHelped,
-    withId(evidence, "topic load")?.isMet,
-  ];
-  expect([summarize(first), summarize(later)]).toEqual([
-    [true, true],
-    [false, false],
-  ]);
+  expect([first, later].map((evidence) => withId(evidence, "topic load")?.isMet)).toEqual([true, false]);
 });
 
 test("stableSnapshotTimes skips short-lived designs, except the last one", () => {

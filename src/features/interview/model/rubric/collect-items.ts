@@ -50,7 +50,6 @@ export function collectItems(recording: Recording, analysis: RecordingAnalysis):
     ...scope.map(
       (item): DraftItem => ({
         ...item,
-        area: "problem-navigation",
         isMet: analysis.isAttempted || !item.id.startsWith("topic ") ? item.isMet : null,
       }),
     ),
@@ -60,7 +59,7 @@ export function collectItems(recording: Recording, analysis: RecordingAnalysis):
     ...[...round.curveballs.values()].map((thrown) => assessFailure(recording, round, thrown)),
     assessHintUse(recording, round, analysis.isAttempted),
   ];
-  return drafts.map((draft) => completeItem(isForfeited(round, draft.id) ? forfeit(draft) : draft, recording, round));
+  return drafts.map((draft) => completeItem(isForfeited(round, draft.id) ? forfeit(draft) : draft, recording));
 }
 
 function assessHintUse({ events }: Recording, { hints }: Round, isAttempted: boolean): DraftItem {
@@ -70,7 +69,6 @@ function assessHintUse({ events }: Recording, { hints }: Round, isAttempted: boo
     kind: "hints",
     standing: "given",
     phase: "deepen",
-    area: "technical-depth",
     dimension: "communication",
     from: "staff",
     title: "You needed no hints or revealed metrics",
@@ -92,14 +90,13 @@ function forfeit(draft: DraftItem): DraftItem {
   };
 }
 
-function completeItem(draft: DraftItem, { level, events }: Recording, round: Round): ReviewItem {
+function completeItem(draft: DraftItem, { level, events }: Recording): ReviewItem {
   const isBeyond = !appliesAtLevel(draft.from, level);
   return {
     kind: kindsByIdPrefix.get(draft.id.split(" ", 1)[0] ?? "") ?? "step",
     dimension: defaultDimensions[draft.phase],
     supposed: [],
-    isHelped: round.hints.some(({ item }) => item === draft.id),
-    standing: isBeyond ? "beyond" : draft.from === "staff" ? "highest" : "wanted",
+    standing: isBeyond ? "beyond" : "wanted",
     ...draft,
     atMs: draft.atMs ?? endTimeOf(events),
     when: draft.when ?? (draft.atMs === undefined ? "" : `minute ${minuteOf(draft.atMs)}`),

@@ -12,23 +12,18 @@ export interface ReviewItem extends Assessment {
   readonly atMs: number;
   readonly when: string;
   readonly supposed: readonly ScenarioEffect[];
-  /** True if the candidate took a hint for this item. */
-  readonly isHelped: boolean;
   /**
    * Whether the practiced level requires this item:
    * - `given`: it was met without any work.
    * - `beyond`: required only at a higher level.
-   * - `highest`: required, and already at the top level.
    */
-  readonly standing: "wanted" | "highest" | "beyond" | "given";
+  readonly standing: "wanted" | "beyond" | "given";
   /** True for a failure event that the design never survived. */
   readonly isUnhandled?: boolean;
   /** True for a failure event that the design survived only after a change. */
   readonly isRepaired?: boolean;
   /** True for a condition that every question has. */
   readonly isGeneral?: boolean;
-  /** True if missing this item rules out mid level. */
-  readonly capsLevel?: boolean;
 }
 
 export type DraftItem = Assessment & Partial<ReviewItem>;
@@ -64,10 +59,4 @@ export function mergeByCause<Item extends Mergeable>(items: readonly Item[]): re
     const evidence = `${item.evidence}\nThe same cause fails: ${others.map(({ title }) => title).join("; ")}.`;
     return item === first ? { ...item, evidence } : [];
   });
-}
-
-/** Counts each root cause once. */
-export function countResults(items: readonly ReviewItem[]): { readonly met: number; readonly missed: number } {
-  const missed = mergeByCause(items.filter(({ isMet }) => isMet === false)).length;
-  return { met: items.filter(({ isMet }) => isMet).length, missed };
 }

@@ -1,5 +1,3 @@
-import { hash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
   appendComparison,
@@ -16,8 +14,6 @@ import {
 } from "#tests/support/interview/answer-interview.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
-import { bySize } from "#tests/support/sample-size.ts";
-import { expectMeanWithin } from "#tests/support/sampling-error.ts";
 import { planAttempt } from "../conversation/script.ts";
 import { deepDiveQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
@@ -26,14 +22,12 @@ import type { CheckResult } from "../evaluation/evaluate-test.ts";
 import { questionItemId } from "../follow-ups/assess-follow-ups.ts";
 import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
 import { loadInitialDesign, loadReferenceDesign } from "../questions/question-designs.ts";
-import { readRecording } from "../recording/read-recording.ts";
 import type { Recording } from "../recording/recording.ts";
 import { renderCompactDiagram } from "../report/compact-diagram.ts";
 import { compareWithReference } from "../report/compare-with-reference.ts";
 import { eventsOf, type InterviewEventData } from "../round/events.ts";
 import { withPromptJourneys } from "../steps/own-journeys.ts";
 import { formatScores } from "./areas.ts";
-import { evaluateCriteria, explainLevel, findLevel } from "./criteria.ts";
 import { levelEvent } from "./given-level.ts";
 import { summarizeInterview } from "./summarize-interview.ts";
 
@@ -46,14 +40,6 @@ const withDives = (recording: Recording, ...followUps: readonly Chooser[]): Reco
 const withEvents = (recording: Recording, ...predictions: readonly Chooser[]): Recording =>
   predictions.reduce((current, choose) => appendFailure(current, choose), recording);
 
-/** Adds the level of the JSON output to a summary. */
-function judge(recording: Recording, analysis: RecordingAnalysis, hidesRatings = false) {
-  const summary = summarizeInterview(recording, analysis, hidesRatings);
-  const criteria = evaluateCriteria(summary, recording);
-  const result = findLevel(criteria);
-  return { ...summary, ...result, criteria, explanation: explainLevel(result) };
-}
-
 /** Evaluates the sketch once, because later steps don't change the diagram. */
 function practice(variant: Parameters<typeof appendSketch>[1]) {
   const drawn = appendSketch(started, variant);
@@ -62,14 +48,13 @@ function practice(variant: Parameters<typeof appendSketch>[1]) {
     drawn,
     analysis,
     complete: withEvents(withDives(drawn, right, right), right, wrong, right),
-    summarize: (recording: Recording) => judge(recording, analysis),
+    summarize: (recording: Recording) => summarizeInterview(recording, analysis),
     compare: () => compareWithReference({ recording: drawn, analysis, reference }),
   };
 }
 
 const [textbook, poor, sink] = [practice("textbook"), practice("poor"), practice("sink")];
-const summarize = (recording: Recording) => judge(recording, analyzeRecording(recording));
-const resultOf = ({ criteria }: ReturnType<typeof judge>, id: string) => criteria.find((one) => one.id === id)?.isMet;
+const summarize = (recording: Recording) => summarizeInterview(recording, analyzeRecording(recording));
 
 function withFailures(failures: Readonly<Record<string, Partial<CheckResult>>>): RecordingAnalysis {
   const conditions = textbook.analysis.conditions.map((one) => ({
@@ -79,9 +64,6 @@ function withFailures(failures: Readonly<Record<string, Partial<CheckResult>>>):
   return { ...textbook.analysis, conditions, risks: [] };
 }
 
-/** Returns the level if the diagram meets every condition. */
-const labelOf = (recording: Recording, ...events: readonly InterviewEventData[]): string =>
-  judge(appendSteps(recording, ...events), withFailures({})).label;
 const survived = withEvents(textbook.drawn, right, right, right);
 const explained = withDives(textbook.drawn, right, right, right);
 const dives = deepDivesOf(started.question);
@@ -92,9 +74,9 @@ const without = (recording: Recording, type: InterviewEventData["type"]): Record
   events: recording.events.filter((event) => event.type !== type),
 });
 
-describe("areas", () => {
-  const scoresOf = (recording: Recording): string => formatScores(textbook.summarize(recording).areas);
+const scoresOf = (recording: Recording): string => formatScores(textbook.summarize(recording).areas);
 
+describe("areas", () => {
   test("a perfect attempt passes every check, and the review says that explanations weren't scored", () => {
     expect(scoresOf(perfect)).toMatch(
       /^Scope (\d) of \1 · Estimates (\d) of \2 · Diagram (\d+) of \3 · Failures 3 of 3 · Follow-ups 3 of 3$/,
@@ -164,54 +146,19 @@ describe("areas", () => {
     ] as const;
     const events = choices.map(([by, level], seq) => ({ ...levelEvent(level), by, seq, atMs: 9e6 }));
     const rated = { ...perfect, events: [...perfect.events, ...events] };
-    expect(judge(rated, textbook.analysis).givenLevels).toMatchObject([{ by: "kim", level: "senior" }]);
-    expect(judge(rated, textbook.analysis, true).givenLevels).toEqual([]);
+    expect(summarizeInterview(rated, textbook.analysis).givenLevels).toMatchObject([{ by: "kim", level: "senior" }]);
+    expect(summarizeInterview(rated, textbook.analysis, true).givenLevels).toEqual([]);
   });
 });
 
-describe("level in JSON", () => {
-  test("a textbook answer reaches senior only with scope and estimates", () => {
-    const attempts = [textbook.complete, without(textbook.complete, "topic"), without(textbook.complete, "number")];
-    expect(attempts.map((one) => textbook.summarize(one).label)).toEqual(["Senior", "Mid", "Mid"]);
-  });
-
-  test("a kitchen sink doesn't reach senior, even if every other step is perfect", () => {
-    const summary = sink.summarize(sink.complete);
-    expect([null, "junior", "mid"]).toContain(summary.level);
-    expect(resultOf(summary, "lean")).toBe(false);
-    expect(summary.nextSteps.flatMap(({ items }) => items.map(({ id }) => id))).toContain("condition common needed");
-  });
-
-  test.each([
-    ["At least mid", []],
-    ["At least mid", [right, wrong]],
-    ["Mid", [wrong, wrong]],
-    ["Mid", [wrong, right, wrong, right, right]],
-    ["Senior", [right, wrong, right, wrong, wrong]],
-    ["At least senior", [right, right]],
-    ["Staff", [right, right, right]],
-  ])("only the first three deep dives and failures count toward senior: %s (case %#)", (label, choosers) => {
-    expect(labelOf(withDives(survived, ...choosers))).toBe(label);
-    expect(labelOf(withEvents(explained, ...choosers))).toBe(label);
-  });
-
-  test("a new attempt reaches staff with its two failures, or with one if the design has no other", () => {
-    const attempt = { ...explained, ...planAttempt([]) };
-    const attempts = [[right, right], [right], [right, wrong], []].map((all) => withEvents(attempt, ...all));
-    expect(attempts.map((one) => labelOf(one))).toEqual(["Staff", "Staff", "At least mid", "At least mid"]);
+describe("checks", () => {
+  test("a kitchen sink's unneeded components are a next step", () => {
+    const { nextSteps } = sink.summarize(sink.complete);
+    expect(nextSteps.flatMap(({ items }) => items.map(({ id }) => id))).toContain("condition common needed");
   });
 
   test("a predicted failure that isn't repaired is a miss", () => {
-    expect(labelOf(appendFailure(appendFailure(explained, right, false), right, false))).toBe("Mid");
-  });
-
-  test("neither an unlisted approach nor a flawed one earns credit", () => {
-    const answerAll = (approach: Chooser) => dives.reduce((one) => appendDeepDive(one, approach, right), survived);
-    expect([labelOf(answerAll(unlisted)), labelOf(answerAll(wrong))]).toEqual(["Mid", "Mid"]);
-  });
-
-  test("generated follow-ups don't replace branching topics", () => {
-    expect(labelOf(appendFollowUps(survived, 1, 1, 1))).toBe("At least mid");
+    expect(scoresOf(appendFailure(appendFailure(explained, right, false), right))).toContain("Failures 1 of 2");
   });
 
   test("prose counts only if an interviewer rates it", () => {
@@ -222,112 +169,56 @@ describe("level in JSON", () => {
       return { ...written, events: [...written.events, ...ratings] };
     }
     const attempts = [written, rate("candidate", true), rate("kim", true), rate("kim", false)];
-    expect(attempts.map((one) => labelOf(one))).toEqual(["At least mid", "At least mid", "At least senior", "Mid"]);
-    const hidden = judge(rate("kim", false), textbook.analysis, true);
+    const scores = attempts.map((attempt) => scoresOf(attempt).replace(/.*Follow-ups /, ""));
+    expect(scores).toEqual(["0 of 1", "0 of 1", "2 of 3", "0 of 3"]);
+    const hidden = summarizeInterview(rate("kim", false), textbook.analysis, true);
     expect(hidden.items.filter(({ source }) => source === "interviewer")).toEqual([]);
   });
 
-  test("under 8% of guessers reach senior, even with a flawless diagram and extra questions", () => {
-    const sizes = { small: 150, full: 500 };
-    const labels = Array.from({ length: bySize(sizes) }, (_, seed) => {
-      let turn = 0;
-      const guess: Chooser = ({ options }) =>
-        hash("sha256", `${seed} ${turn++}`, "buffer").readUInt32BE() % options.length;
-      const answered = dives.reduce((one) => appendDeepDive(one, guess, guess), textbook.drawn);
-      return labelOf(withEvents(answered, guess, guess, guess, guess, guess, guess));
-    });
-    const passes = labels.map((label) => Number(label !== "Mid"));
-    expectMeanWithin(passes, 0.08, passes.length / sizes.full);
+  test("failed conditions with one cause count as one miss", () => {
+    const countMisses = (cause: string): number => {
+      const analysis = withFailures({ cached: { cause: "a" }, "counted-later": { cause } });
+      const diagram = summarizeInterview(perfect, analysis).areas.find(({ id }) => id === "diagram");
+      return diagram === undefined ? Number.NaN : diagram.total - diagram.met;
+    };
+    expect([countMisses("a"), countMisses("b")]).toEqual([1, 2]);
   });
 
-  test.each([
-    ["senior", { "common needed": {} }],
-    ["junior", { "common needed": { capsLevel: true } }],
-    ["mid", { cached: { cause: "a" }, "counted-later": { cause: "a" } }],
-    ["junior", { cached: { cause: "a" }, "counted-later": { cause: "b" } }],
-  ] as const)("the level is %s if these conditions fail: %j", (level, failures) => {
-    expect(judge(textbook.complete, withFailures(failures)).level).toBe(level);
-  });
-
-  test("a requirement that waits on an unconfirmed role leaves senior undecided", () => {
-    const analysis = withFailures({ cached: { holds: null, at: ["browsers"], found: "Which is the cache" } });
-    const { label, explanation } = judge(textbook.complete, analysis);
-    expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("Which is the cache")]);
-  });
-
-  test("a question with only general checks gives a lower bound, and says why", () => {
-    const { complete, summarize } = textbook;
-    const { label, explanation } = summarize({
-      ...complete,
-      question: { ...complete.question, expects: [], entities: [] },
-    });
-    expect([label, explanation]).toEqual(["At least mid", expect.stringContaining("doesn't have the checks")]);
-  });
-
-  test("a custom prompt can reach staff, and the review says that its checks are general", async () => {
+  test("the review of a custom prompt says that its checks are general", async () => {
     const question = { ...promptQuestion("Links", "Design a link shortener."), ...openSketch };
     const start = withPromptJourneys(await loadInitialDesign(question));
     const drawn = confirmAllPaths(appendDrawing({ ...started, question, start }, "Users -> lb -> api -> cassandra"));
-    const failed = withEvents({ ...drawn, question: started.question }, right, right, right);
-    const { label, basis } = summarize({ ...appendFollowUps(failed, 1, 1, 1), question });
-    expect([label, basis]).toEqual(["Staff", expect.stringContaining("only the general checks")]);
+    expect(summarize(drawn).basis).toContain("only the general checks");
   });
 
-  test("a question with only general checks still names a miss", () => {
-    const missed = withEvents(explained, wrong, wrong);
-    const { explanation } = textbook.summarize({
-      ...missed,
-      question: { ...missed.question, expects: [], entities: [] },
-    });
-    expect(explanation).toBe("To reach senior, predict and survive most failures.");
-  });
+  test.each([`deepen:${dives[0]?.id}`, "condition counted-later", "ball failure-1"])(
+    "only the solution hint costs the credit for %s",
+    (item) => {
+      const resultAfter = (level: 2 | 3) => {
+        const helped = appendSteps(perfect, { type: "hint", item, level, text: "" });
+        return summarizeInterview(helped, withFailures({})).items.find(({ id }) => id === item)?.isMet;
+      };
+      expect([resultAfter(2), resultAfter(3)]).toEqual([true, false]);
+    },
+  );
 
-  test("any help rules out staff, and only a solution hint costs a lower level", () => {
-    expect(labelOf(perfect, { type: "figures", shown: true })).toBe("Senior");
-    const passing = withEvents(withDives(textbook.drawn, right, right, wrong), right, right, wrong);
-    for (const item of [`deepen:${dives[0]?.id}`, "condition counted-later", "ball failure-1"]) {
-      const hint = (level: 2 | 3) => ({ type: "hint", item, level, text: "" }) as const;
-      const labels = [labelOf(perfect, hint(2)), labelOf(passing, hint(2)), labelOf(passing, hint(3))];
-      expect(labels).toEqual(["Senior", "Senior", "Mid"]);
-    }
-  });
-
-  test("a repair reaches senior with follow-up answers, but stays below mid if the incident isn't fixed", async () => {
+  test("a repair question's follow-up that the candidate skipped is a miss", async () => {
     const opened = appendScope(await startCurrentRecording("cache-stampede"));
-    const repaired = appendSteps(opened, await loadReferenceDesign(opened.question));
-    const fixed = withEvents(appendFollowUps(repaired, 1, 1), right, right);
-    expect(resultOf(textbook.summarize(appendFollowUps(repaired, null, null, 1, 1, 1)), "depth")).toBe(false);
-    const analysis = analyzeRecording(fixed);
-    const levelIfMissing = (missed: number) => {
-      const conditions = analysis.conditions.map((one, index) => ({
-        ...one,
-        result: { ...one.result, holds: index !== missed },
-      }));
-      return judge(fixed, { ...analysis, conditions }).level;
-    };
-    expect([levelIfMissing(-1), levelIfMissing(0)]).toEqual(["senior", "junior"]);
+    expect(scoresOf(appendFollowUps(opened, null, null, 1, 1, 1))).toContain("Follow-ups 3 of 5");
   });
 
-  test("a design whose paths aren't confirmed isn't assessed, and the explanation says why", () => {
-    const summary = summarize(appendDrawing(started, '"Browsers" -> load balancer -> api -> cassandra'));
-    expect(summary.label).toBe("Not assessed");
-    expect(summary.explanation).toContain("wasn't confirmed");
+  test("a journey whose route isn't confirmed isn't assessed, and its evidence says why", () => {
+    const { items } = summarize(appendDrawing(started, '"Browsers" -> load balancer -> api -> cassandra'));
+    expect(items.find(({ id }) => id === "condition common answered-redirect")).toMatchObject({
+      isMet: null,
+      evidence: expect.stringContaining("wasn't confirmed"),
+    });
   });
 
-  test.each(["url-shortener", "cold-cache"])("%s ended at once has no level and no failed check", async (id) => {
+  test.each(["url-shortener", "cold-cache"])("%s ended at once has no failed check", async (id) => {
     const summary = summarize(appendSteps(await startCurrentRecording(id), { type: "end" }));
-    expect(summary.label).toBe("Not assessed");
     expect(summary.items.filter(({ isMet }) => isMet !== null)).toEqual([]);
     expect(summary.nextSteps[0]?.items[0]?.cause).toBe("no design");
-  });
-
-  test("a version 1 recording is assessed without the steps that it didn't have", () => {
-    const file = new URL("../../../../../tests/stored-designs/v1-short-links.plimsoll-interview.json", import.meta.url);
-    const read = readRecording(readFileSync(file, "utf8"));
-    if (!read.ok) throw new Error("The stored recording doesn't open");
-    const summary = summarize(read.value);
-    expect(summary.level).toBe("mid");
-    expect(resultOf(summary, "depth")).toBeNull();
   });
 });
 
@@ -342,18 +233,16 @@ test("a weak chat attempt's next steps name both wrong deep dives, despite its m
 });
 
 test("without a miss, the next steps are the topics that weren't reached", () => {
-  const { nextSteps } = judge(withDives(survived, right, right), withFailures({}));
+  const { nextSteps } = summarizeInterview(withDives(survived, right, right), withFailures({}));
   expect(nextSteps.map(({ where }) => where)).toEqual(dives.slice(2, 5).map(({ title }) => title));
 });
 
-test("ticks change no score or level", () => {
+test("ticks change no score", () => {
   const none = textbook.summarize(appendComparison(perfect));
   const all = textbook.summarize(appendComparison(perfect, 0, 1, 2));
-  const { areas, label } = textbook.summarize(perfect);
   expect(none.missedPoints).toEqual([{ id: dives[2]?.id, title: dives[2]?.title, points: dives[2]?.checklist }]);
   expect(all.missedPoints).toEqual([]);
-  for (const summary of [none, all])
-    expect([formatScores(summary?.areas ?? []), summary?.label]).toEqual([formatScores(areas), label]);
+  for (const { areas } of [none, all]) expect(formatScores(areas)).toBe(scoresOf(perfect));
 });
 
 test("a poor answer gets next steps with different causes, and the first points to its components", () => {

@@ -79,7 +79,6 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
     return {
       id,
       phase: "numbers",
-      area: "problem-navigation",
       from: "mid",
       title: expected.asks,
       source: "computed",

@@ -21,10 +21,9 @@ export function assessNotes(recording: Recording, round: Round, design: Design):
     ["api journeys", "api", "Every journey has an endpoint", checkEndpoints(design, spec, recording.question)],
     ["api writes", "api", "No write uses GET", checkWrites(design, spec)],
   ] as const;
-  return checks.flatMap(([id, phase, title, check]) => {
-    const area = phase === "requirements" ? "problem-navigation" : "solution-design";
-    return check ? { id, phase, title, area, from: "mid", source: "computed", at: [], ...check } : [];
-  });
+  return checks.flatMap(([id, phase, title, check]) =>
+    check ? { id, phase, title, from: "mid", source: "computed", at: [], ...check } : [],
+  );
 }
 
 /** `isAttempted` is true if the candidate started a design. */

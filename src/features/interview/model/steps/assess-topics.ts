@@ -8,7 +8,7 @@ import { type EventOf, eventsOf } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
 import { answerForTopic, topicQuestions, topicTitles } from "../round/topics.ts";
 
-const shared = { phase: "ask", area: "problem-navigation", source: "computed", at: [] } as const;
+const shared = { phase: "ask", source: "computed", at: [] } as const;
 
 /** Assesses whether the candidate asked for the facts that decide the design. */
 export function assessTopics(recording: Recording, round: Round, isAttempted: boolean): readonly Assessment[] {
