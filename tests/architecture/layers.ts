@@ -111,6 +111,7 @@ export const layers: readonly Layer[] = [
     packages: [
       "@fontsource/inter",
       "@rgrove/parse-xml",
+      "csv-parse",
       "diff",
       "entities",
       "fflate",
