@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { stringify } from "yaml";
 import manifest from "../../package.json" with { type: "json" };
 import { resolveBin, root } from "../../scripts/lib/processes.mjs";
-import { readCodeBlocks } from "../docs/pages.ts";
+import { manualPages, readCodeBlocks } from "../docs/pages.ts";
 import { provideBrowser } from "../support/browser.mjs";
 import { findFreePort } from "../support/free-port.mjs";
 import { isFullSize } from "../support/sample-size.ts";
@@ -108,12 +108,12 @@ describe("installed from a tarball", () => {
 
   test("the package is small, has no dependencies, and includes third-party licenses", () => {
     expect(packed.size).toBeLessThan(10_000_000);
-    expect(
-      packed.files
-        .map(({ path }) => path)
-        .filter((path) => !/^(?:dist|docs)\/|\/README\.md$/.test(path))
-        .sort(),
-    ).toEqual(["CONTRIBUTING.md", "LICENSE", "README.md", "package.json", "public/fidelity.md", manifest.bin.plimsoll]);
+    const paths = packed.files
+      .map(({ path }) => path)
+      .filter((path) => !/^dist\/|^docs\/.*\.(?:gif|svg|webp)$/.test(path));
+    expect(paths.sort()).toEqual(
+      ["LICENSE", "README.md", "package.json", manifest.bin.plimsoll, ...manualPages].sort(),
+    );
     expect(manifest).not.toHaveProperty("dependencies");
     const licenses = ["node", "editor"]
       .map((name) => read(`node_modules/plimsoll/dist/${name}/third-party-licences.md`))
