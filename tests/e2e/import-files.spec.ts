@@ -72,17 +72,16 @@ test("a dropped file reports errors or import notes", async ({ page }) => {
     await dialog.getByRole("button", { name: "Close" }).first().click();
   });
 
-  await test.step("a design in Markdown opens with notes on what was corrected", async () => {
+  await test.step("a design with a comment opens with notes on what was corrected", async () => {
     await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
-    const markdown = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
-    await page.evaluate(drop, ["chat.md", markdown] as const);
+    const edited = file.replace('"kind":"service"', '// ours\n"kind":"API","name":"Menu"');
+    await page.evaluate(drop, ["edited.json", edited] as const);
     await expect(page.getByLabel("Design name")).toHaveValue("From a file");
     await expect(componentNode(page, "Menu")).toBeVisible();
     await page.getByRole("button", { name: "Show details" }).click();
-    const dialog = page.getByRole("dialog", { name: 'Import notes for "chat.md"' });
-    await expect(dialog).toContainText("Accepted nonstandard JSON: a code fence and comments.");
+    const dialog = page.getByRole("dialog", { name: 'Import notes for "edited.json"' });
     await expect(dialog).toContainText('Interpreted component type "API" as "service".');
-    await expect(dialog).toContainText("Line 3");
+    await expect(dialog).toContainText("Line 2");
   });
 });
 
@@ -109,7 +108,7 @@ test("a file without positions shows a loading message, then fits the whole diag
   });
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
-  await page.evaluate(drop, ["chat.md", `\`\`\`json\n${wide}\n\`\`\``] as const);
+  await page.evaluate(drop, ["a.json", wide] as const);
   await expect(page.getByText("Loading design…")).toBeVisible();
   release();
   const components = page.getByRole("group", { name: /^(client|api|part-\d+), / });

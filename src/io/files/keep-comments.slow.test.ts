@@ -43,12 +43,12 @@ const reverse: Edit = (design) => ({
 });
 
 const web = '    // Browsers\n    { "id": "web", "kind": "client" }, // and apps\n';
-const api = "    { id: 'api', type: 'service', label: 'API', settings: { latencyMs: '5 ms' /* p50 */ } },\n";
-const db = '    # Orders\n    { "id": "db", "kind": "relational-database", "reason": "See https://x.example/#a" },\n';
+const api = '    { "id": "api", "type": "service", "label": "API", "settings": { "latencyMs": "5 ms" /* p50 */ } },\n';
+const db = '    // Orders\n    { "id": "db", "kind": "relational-database", "reason": "See https://x.example/#a" },\n';
 const handwritten = `// Header
 {
   "format": "plimsoll", "version": 1,
-  "journeys": [{ "source": "web", "ratePerSecond": 1_000 }],
+  "journeys": [{ "source": "web", "ratePerSecond": 1000 }],
   "nodes": [
 ${web}${api}${db}  ],
   "edges": [
@@ -62,7 +62,7 @@ ${web}${api}${db}  ],
 
 test("changes only the edited value", () => {
   expect(save(handwritten, (design) => design)).toBe(handwritten);
-  expect(save(handwritten, setNode("api", { settings: { latencyMs: 9 } }))).toBe(handwritten.replace("'5 ms'", "9"));
+  expect(save(handwritten, setNode("api", { settings: { latencyMs: 9 } }))).toBe(handwritten.replace('"5 ms"', "9"));
   const moved = handwritten.replace('"client"', '"client", "position": { "x": 0, "y": 8 }');
   expect(save(handwritten, setNode("web", { position: { x: 0, y: 8 } }))).toBe(moved);
 });
@@ -84,7 +84,7 @@ test("leaves a deleted record's comments apart from the next record", () => {
 
 test("keeps a comment before a closing bracket with its value if a key is added", () => {
   const saved = save(handwritten, setNode("api", { settings: { latencyMs: 5, instances: 2 } }));
-  expect(saved).toContain(`'5 ms' /* p50 */, "instances": 2 }`);
+  expect(saved).toContain(`"5 ms" /* p50 */, "instances": 2 }`);
 });
 
 test("prints a file without comments canonically", () => {
@@ -116,7 +116,7 @@ function plantComments(text: string, choices: readonly number[]): string {
   const next = (): string => {
     count += 1;
     const word = `<<${count}>>`;
-    const forms = [`/*${word},\n"*/`, ` // ${word}, */\n`, `\n  # ${word}\n`, `/*${word}*/`];
+    const forms = [`/*${word},\n"*/`, ` // ${word}, */\n`, `\n  // ${word}\n`, `/*${word}*/`];
     return forms[choices[count % choices.length] ?? 0] ?? "";
   };
   const planted = text.replace(/"(?:[^"\\]|\\.)*"|[,:[\]{}]/g, (token) =>

@@ -1,6 +1,5 @@
 import { type Node, parseTree } from "jsonc-parser";
 import { required } from "#src/core/util/required.ts";
-import { commentPattern, type RepairedJson } from "./repair-json.ts";
 
 /** An array item or an object property, with the spaces and comments that move with it. */
 export interface Entry {
@@ -38,7 +37,7 @@ interface Gap extends Pick<Entry, "beforeComma" | "trailing" | "leading"> {
   readonly hasComma: boolean;
 }
 
-const comments = new RegExp(commentPattern.source, "gs");
+const comments = /\/\/[^\r\n]*|\/\*.*?\*\//gs;
 
 /** @param gap text between tokens, so that it contains no string */
 export function findComments(gap: string): readonly string[] {
@@ -47,7 +46,7 @@ export function findComments(gap: string): readonly string[] {
 
 function splitGap(gap: string, index: number): Gap {
   const masked = gap.replace(comments, (comment) => " ".repeat(comment.length));
-  const comma = masked.search(/[,，]/);
+  const comma = masked.indexOf(",");
   // In "5 /* ms */ }", the comment belongs to the value.
   if (index > 0 && comma < 0 && !masked.includes("\n")) {
     const beforeComma = gap.trimEnd();
@@ -63,17 +62,11 @@ function splitGap(gap: string, index: number): Gap {
   };
 }
 
-/** Parses the repaired text, because a design file can have syntax that JSONC lacks, such as unquoted keys. */
-export function readJsonLayout(source: string, { text, sourceOffset }: RepairedJson): JsonLayout {
-  const root = required(parseTree(text), "the syntax tree");
+const startOf = (node: Node): number => node.offset;
+const endOf = (node: Node): number => node.offset + node.length;
 
-  function startOf(node: Node): number {
-    return sourceOffset(node.offset);
-  }
-
-  function endOf(node: Node): number {
-    return sourceOffset(node.offset + node.length);
-  }
+export function readJsonLayout(source: string): JsonLayout {
+  const root = required(parseTree(source, [], { allowTrailingComma: true }), "the syntax tree");
 
   /** Returns the text before each child, and after the last one. */
   function gapsOf(node: Node): readonly string[] {

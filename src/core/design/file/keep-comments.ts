@@ -1,12 +1,9 @@
+import { stripComments } from "jsonc-parser";
 import type { KindDirectory } from "../kind-directory.ts";
 import { readJsonLayout } from "./json-layout.ts";
 import { patchJson } from "./patch-json.ts";
 import { designToValue, printDesignFile } from "./print-design-file.ts";
 import { readDesignFile } from "./read-design-file.ts";
-import { type RepairedJson, repairJson } from "./repair-json.ts";
-
-/** The reader counts a comment after the closing brace as surrounding text. */
-const commentExtensions: RepairedJson["extensions"] = ["comments", "surrounding text", "a code fence"];
 
 /**
  * Edits a design file with comments so that it holds the design in `printed`. Throws if it can't.
@@ -14,14 +11,13 @@ const commentExtensions: RepairedJson["extensions"] = ["comments", "surrounding 
  * @returns `printed` if the original has no comments, or isn't a design file
  */
 export function keepComments(original: string, printed: string, kinds: KindDirectory): string {
-  const repaired = repairJson(original);
-  if (!repaired.extensions.some((name) => commentExtensions.includes(name))) return printed;
+  if (stripComments(original) === original) return printed;
   const before = readDesignFile(original, kinds);
   if (!before.ok) return printed;
   const after = readDesignFile(printed, kinds);
   if (!after.ok) throw new Error(`The design can't be saved. ${after.problem[0]?.message}`);
 
-  const layout = readJsonLayout(original, repaired);
+  const layout = readJsonLayout(original);
   const change = { before: designToValue(before.value), after: designToValue(after.value) };
   const expected = printDesignFile(after.value);
   // Shorthand can conflict with an edit, as "label" does with a new "name". Then it's spelled out.

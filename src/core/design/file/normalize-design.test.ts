@@ -37,54 +37,28 @@ test("a canonical file causes no warnings", () => {
   expect(canonical.notes).toEqual([]);
 });
 
-describe("accepts nonstandard JSON if it's unambiguous", () => {
-  const expectedWarning = (deviations: string) => ` $ Accepted nonstandard JSON: ${deviations}.`;
-  const replaced = (from: string | RegExp, to: string) => reference.replaceAll(from, to);
-
-  test.each<readonly [what: string, text: string, liberties: string]>([
-    ["comments", replaced('"nodes"', '// parts\n/* all, "of" them */ "nodes"'), "comments"],
-    ["hash comments", replaced('"nodes"', '# parts\n"nodes"'), "comments"],
-    [
-      "trailing commas",
-      replaced(/(?<=\])\n\}/g, ",\n}").replaceAll("} }", "}, // last\n }"),
-      "trailing commas and comments",
-    ],
-    ["typographic quotes", replaced(/"(?=[a-zI])|(?<=[a-zA-Z0-9”])"/g, "“"), "typographic quotes"],
-    ["single quotes", replaced('"', "'"), "single quotes"],
-    ["unquoted keys", replaced(/"([a-zA-Z]+)":/g, "$1:"), "unquoted keys"],
-    ["nonbreaking spaces", replaced("  ", "\u00a0 "), "nonbreaking or invisible spaces"],
-    ["full-width punctuation", replaced('":', '"：'), "full-width punctuation"],
-    ["invalid number formats", replaced("50", "+50.").replace("99", "9_9"), "invalid number formats"],
-    ["a code fence", `Here is your design:\n\n\`\`\`json\n${reference}\n\`\`\`\nHave {fun}!`, "a code fence"],
-    ["an unclosed code fence", `\`\`\`\n${reference}`, "a code fence"],
-    ["a single-line code fence", `\`\`\`json ${reference.replaceAll("\n", " ")}\`\`\``, "a code fence"],
-    [
-      "one design among several code fences",
-      `Run:\n\`\`\`sh\nnpm start\n\`\`\`\nand\n~~~json\n{ "other": 1 }\n~~~\n\`\`\`json\n${reference}\n\`\`\``,
-      "a code fence",
-    ],
-    ["surrounding text", `Here you are: ${reference}\nEnjoy.`, "surrounding text"],
-    ["a script", `const design = ${reference};\n`, "surrounding text"],
-  ])("%s", (_label, text, deviations) => {
-    expect(text).not.toBe(reference);
-    expect(read(text)).toEqual({ text: canonical.text, notes: [expectedWarning(deviations)] });
-  });
-
-  test("reports an error's position in the original text", () => {
-    const text = `Here:\n\`\`\`json\n${replaced('"', "'").replace("'client'", "'clown'")}\n\`\`\``;
-    const result = readDesignFile(text, testKinds);
-    expect(result).toMatchObject({ ok: false, problem: [{ line: 11, path: "$.nodes[0].kind" }] });
-    expect(result.ok ? [] : result.problem.map((problem) => tokenAt(text, problem))).toEqual(["'clown'"]);
+describe("JSON syntax", () => {
+  test.each([
+    ["comments", `// shop\n${reference.replace('"nodes"', '// list\n/* all, "of" them */ "nodes"')}\n// end`],
+    ["trailing commas", reference.replace(/\n\}$/, ",\n}").replaceAll("} }", "}, // last\n }")],
+  ])("accepts %s", (_label, text) => {
+    expect(read(text)).toEqual({ text: canonical.text, notes: [] });
   });
 
   test.each([
-    ["two designs", `\`\`\`\n${reference}\n\`\`\`\n\`\`\`\n${reference}\n\`\`\``],
-    ["two designs without fences", `${reference}\n${reference}`],
-    ["a string with two closing quotes", reference.replace('"client"', "“a”, b”")],
-    ["a number that might be octal", reference.replace("50", "050")],
-    ["a design that's truncated at the start", reference.slice(20)],
-  ])("rejects %s", (_label, text) => {
-    expect(readDesignFile(text, testKinds)).toMatchObject({ ok: false, problem: [{ code: "syntax" }] });
+    ["a hash comment", reference.replace('"nodes"', '# list\n"nodes"'), 8, 3, /\/\/ before a comment/],
+    ["single quotes", reference.replace('"client"', "'client'"), 9, 28, /double quotes/],
+    ["an unquoted key", reference.replace('"version"', "version"), 3, 3, /double quotes/],
+    ["a code fence", `\`\`\`json\n${reference}\n\`\`\``, 1, 1, /without a code fence/],
+    ["text after the design", `${reference}\nEnjoy.`, 14, 1, /or other text/],
+  ])("rejects %s at its position", (_label, text, line, column, expected) => {
+    const problem = { code: "syntax", line, column, expected: expect.stringMatching(expected) };
+    expect(readDesignFile(text, testKinds)).toMatchObject({ ok: false, problem: [problem] });
+  });
+
+  test("rejects a __proto__ key in a file with comments", () => {
+    const text = reference.replace('"nodes"', '"__proto__": {}, /* */ "nodes"');
+    expect(() => read(text)).toThrow('"__proto__" is not allowed');
   });
 });
 

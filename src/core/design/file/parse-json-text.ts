@@ -1,26 +1,19 @@
-import { createScanner, getLocation, type Node, type ParseError, parseTree, visit } from "jsonc-parser";
+import { createScanner, getLocation, getNodeValue, type Node, type ParseError, parseTree, visit } from "jsonc-parser";
 import { lastInteger } from "#src/core/util/numbers.ts";
+import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Problem } from "../document.ts";
 import { limits } from "../limits.ts";
 import { describeNumberSeparator } from "./describe-number-separator.ts";
-import { repairJson } from "./repair-json.ts";
 import { formatPath, type Path, quote, toProblem, type ValidationError } from "./validation-error.ts";
 
 /** Parsed JSON that can map a path back to its position in the source text. */
 interface ParsedJson {
   readonly value: unknown;
-  /** Descriptions of the nonstandard JSON syntax that the parser accepted. */
   readonly extensions: readonly string[];
   /** Returns the one-based line and column of an error. Columns count UTF-16 code units. */
   locate(validationError: Pick<ValidationError, "path" | "atKey">): TextPosition;
 }
-
-/**
- * Maximum input length for repairing nonstandard JSON. Longer input is machine-generated, so it's either valid or
- * corrupt.
- */
-const maxLenientLength = 5_000_000;
 
 export type TextLimits = Readonly<Record<"textLength" | "values", number>>;
 
@@ -29,7 +22,6 @@ interface TextPosition {
   readonly column: number;
 }
 
-/** The text to parse, with a mapping from its offsets to positions in the original input. */
 interface LocatedError {
   readonly validationError: ValidationError;
   readonly offset: number;
@@ -41,8 +33,8 @@ interface Source {
 }
 
 /**
- * Parses JSON leniently, accepting comments, trailing commas, other quote styles, and surrounding prose. Rejects
- * duplicate keys and strips a leading byte order mark. Checks the length, depth, and size limits before parsing.
+ * Parses JSON that can have comments and trailing commas. Rejects duplicate keys and strips a leading byte order mark.
+ * Checks the length, depth, and size limits before parsing.
  */
 export function parseJsonText(source: string, bounds: TextLimits = limits): Result<ParsedJson, readonly Problem[]> {
   const text = source.startsWith("\ufeff") ? source.slice(1) : source;
@@ -52,36 +44,20 @@ export function parseJsonText(source: string, bounds: TextLimits = limits): Resu
       toProblem({ code: "too-large", path: [], message, expected: `at most ${bounds.textLength} characters` }),
     ]);
   }
-  let lines: readonly number[] | null = null;
-  const positionInText = (offset: number): TextPosition => {
-    lines ??= lineStarts(text);
-    return lineAndColumn(lines, offset);
-  };
-  const strictResult = parseSource({ text, positionAt: positionInText }, bounds);
-  if (strictResult.ok || strictResult.problem.some(({ code }) => code !== "syntax")) return strictResult;
-  if (text.length > maxLenientLength) return strictResult;
-  const repaired = repairJson(text);
-  if (repaired.extensions.length === 0) return strictResult;
-  const positionAt = (offset: number) => positionInText(repaired.sourceOffset(offset));
-  const lenientResult = parseSource({ text: repaired.text, positionAt }, bounds);
-  return lenientResult.ok ? succeed({ ...lenientResult.value, extensions: repaired.extensions }) : lenientResult;
-}
-
-function parseSource({ text, positionAt }: Source, bounds: TextLimits): Result<ParsedJson, readonly Problem[]> {
+  const lines = once(() => lineStarts(text));
+  const positionAt = (offset: number): TextPosition => lineAndColumn(lines(), offset);
   const scan = scanTokens(text, bounds);
   if (scan.exceededLimit !== null)
     return fail([{ ...toProblem(scan.exceededLimit.validationError), ...positionAt(scan.exceededLimit.offset) }]);
-  const value = scan.hasDuplicateKeys ? null : parseStrictly(text);
-  // Building the syntax tree is expensive, so it's deferred until an error or warning needs a position.
-  if (value === null) return fail(diagnoseText({ text, positionAt }));
-  let root: Node | null = null;
+  // Building the syntax tree is expensive, so strict JSON gets one only if an error or warning needs a position.
+  const tree = once(() => parseTree(text, [], parseOptions) ?? emptyTree);
+  const strict = scan.hasDuplicateKeys ? null : parseStrictly(text);
+  const problems = strict === null ? findProblems({ text, positionAt }, tree) : [];
+  if (problems.length > 0) return fail(problems);
   return succeed({
-    value: value.parsed,
+    value: strict === null ? getNodeValue(tree()) : strict.parsed,
     extensions: [],
-    locate: (validationError) => {
-      root ??= treeOf(text);
-      return positionAt(offsetOf(root, validationError));
-    },
+    locate: (validationError) => positionAt(offsetOf(tree(), validationError)),
   });
 }
 
@@ -93,11 +69,8 @@ function parseStrictly(text: string): { readonly parsed: unknown } | null {
   }
 }
 
-const strictOptions = { disallowComments: true, allowTrailingComma: false, allowEmptyContent: false } as const;
-
-function treeOf(text: string): Node {
-  return parseTree(text, [], strictOptions) ?? { type: "null", offset: 0, length: 0 };
-}
+const parseOptions = { allowTrailingComma: true };
+const emptyTree: Node = { type: "null", offset: 0, length: 0 };
 
 /** Returns only the first syntax errors, because a large non-JSON input can produce millions. */
 function firstErrors(text: string): readonly ParseError[] {
@@ -108,26 +81,22 @@ function firstErrors(text: string): readonly ParseError[] {
     if (errors.length > limits.problems) throw stopSignal;
   };
   try {
-    visit(text, { onError }, strictOptions);
+    visit(text, { onError }, parseOptions);
   } catch (thrown) {
     if (thrown !== stopSignal) throw thrown;
   }
   return errors;
 }
 
-function diagnoseText({ text, positionAt }: Source): readonly Problem[] {
+function findProblems({ text, positionAt }: Source, tree: () => Node): readonly Problem[] {
   if (text.trim() === "") {
     return [{ code: "syntax", path: "$", message: "The input is empty.", expected: "a design", line: 1, column: 1 }];
   }
   const errors = firstErrors(text);
   if (errors.length > 0) return syntaxProblems({ text, positionAt }, errors);
-  const duplicates = findDuplicateKeys(treeOf(text));
-  if (duplicates.length > 0) {
-    return duplicates.map(
-      ({ validationError, offset }): Problem => ({ ...toProblem(validationError), ...positionAt(offset) }),
-    );
-  }
-  return [{ code: "syntax", path: "$", message: "The input is not valid JSON.", expected: "JSON", line: 1, column: 1 }];
+  return findDuplicateKeys(tree()).map(
+    ({ validationError, offset }): Problem => ({ ...toProblem(validationError), ...positionAt(offset) }),
+  );
 }
 
 /** Numeric values of jsonc-parser's `SyntaxKind` and `ParseErrorCode` enums. */
@@ -140,7 +109,7 @@ const token = {
   text: 10,
   endOfFile: 17,
 } as const;
-const parseError = { keyExpected: 3, valueExpected: 4, commaExpected: 6, comment: 10 } as const;
+const parseError = { invalidSymbol: 1, commaExpected: 6 } as const;
 
 /** Checks depth, size, and duplicate keys in one pass over the tokens, before any recursive parsing. */
 function scanTokens(
@@ -181,8 +150,8 @@ function scanTokens(
 }
 
 /**
- * Converts parser errors to problems. The parser recovers from a trailing comma, a missing comma, or a comment. Any
- * other error can cause spurious follow-up errors, so reporting stops there.
+ * Converts parser errors to problems. The parser recovers from a missing comma. Any other error can cause spurious
+ * follow-up errors, so reporting stops there.
  */
 function syntaxProblems({ text, positionAt }: Source, errors: readonly ParseError[]): readonly Problem[] {
   const problems: Problem[] = [];
@@ -210,23 +179,14 @@ function describeSyntaxError(
   const separator = describeNumberSeparator(text, offset);
   if (separator !== null) return { ...separator, isRecoverable: false };
   const found = offset >= text.length ? "end of input" : quote(text.slice(offset, offset + Math.max(1, length)));
-  const closes = text[offset] === "}" || text[offset] === "]";
-  const afterComma = text
-    .slice(Math.max(0, offset - 1000), offset)
-    .trimEnd()
-    .endsWith(",");
-  if ((error === parseError.keyExpected || error === parseError.valueExpected) && closes && afterComma) {
-    const details = { message: `Trailing comma before ${found}.`, expected: "no comma after the last entry" };
-    return { details, isRecoverable: true };
-  }
-  const details = { message: `Unexpected ${found}.`, expected: expectedByErrorCode.get(error) ?? "JSON" };
-  if (error === parseError.comment) {
-    return {
-      details: { message: "The file contains a comment.", expected: "JSON without comments" },
-      isRecoverable: true,
-    };
-  }
+  const details = { message: `Unexpected ${found}.`, expected: describeExpected(text, error, offset) };
   return { details, isRecoverable: error === parseError.commaExpected };
+}
+
+function describeExpected(text: string, error: number, offset: number): string {
+  if (text[offset] === "#") return "// before a comment";
+  const isOutside = error === parseError.invalidSymbol && getLocation(text, offset).path.length === 0;
+  return isOutside ? "only JSON, without a code fence or other text" : (expectedByErrorCode.get(error) ?? "JSON");
 }
 
 const expectedByErrorCode: ReadonlyMap<number, string> = new Map([
@@ -239,7 +199,7 @@ const expectedByErrorCode: ReadonlyMap<number, string> = new Map([
   [7, "a closing brace"],
   [8, "a closing bracket"],
   [9, "end of input"],
-  [11, "JSON without comments"],
+  [11, "*/ after the comment"],
   [12, "a closing double quote on the same line"],
   [13, "a JSON number"],
   [14, "four hexadecimal digits after \\u"],

@@ -15,7 +15,10 @@ interface Context {
 
 type Change = Pick<Match, "before" | "after">;
 
-/** Rewrites only the values that changed. Every comment stays, even if its entry is removed. */
+/**
+ * Rewrites only the values that changed. Every comment stays, even if its entry is removed. The `modify` function of
+ * jsonc-parser would also delete the comments of that entry's neighbors.
+ */
 export function patchJson(layout: JsonLayout, change: Change, keepsShorthand: boolean): string {
   const body = patchValue(layout.root, change, { layout, keepsShorthand, indent: "" });
   return layout.header + body + layout.footer;

@@ -1,6 +1,5 @@
-import { commentPattern } from "./repair-json.ts";
-
-const gap = new RegExp(String.raw`\s+|${commentPattern.source}`, "sy");
+/** Includes "#" comments, so that a file with one gets a JSON error instead of being read as text syntax. */
+const gap = /\s+|(?:\/\/|#)[^\r\n]*|\/\*.*?(?:\*\/|$)/sy;
 const key = /^(?:["'“][^"'”\n]*["'”]\s*:|[\w$]+:\s*["'[{])/;
 
 /** Returns true if the text opens a JSON object. Comments don't count, because the text syntax has the same ones. */
