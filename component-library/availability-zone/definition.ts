@@ -44,7 +44,6 @@ export default defineKind({
   presets: dataCenterTiers.map(({ tier, availability }) => ({
     id: `data-center-tier-${tier.toLowerCase()}`,
     title: `Data center, Tier ${tier}`,
-    formerTitles: [`Data centre, Tier ${tier}`],
     source: published(
       `${formatPercent(availability)} is widely quoted for this tier, but the Uptime Institute no longer assigns an availability to its tiers. The two-hour outage duration is an estimate.`,
       "secondary",

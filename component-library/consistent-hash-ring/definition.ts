@@ -63,7 +63,6 @@ export default defineKind({
     preset("memcached-client-with-ketama", "Memcached client with ketama", { virtualNodes: 160 },
       published("libketama uses 160 virtual nodes per server (Richard Jones, 2007).", "secondary", "2007")),
     preset("cassandra-ring", "Cassandra ring, 16 tokens per node", { virtualNodes: 16 },
-      published("Cassandra 4 uses 16 tokens per node (num_tokens). Earlier versions use 256.", "vendor", "2026-12"),
-      { formerTitles: ["Cassandra ring, 16 tokens a node"] }),
+      published("Cassandra 4 uses 16 tokens per node (num_tokens). Earlier versions use 256.", "vendor", "2026-12")),
   ],
 });

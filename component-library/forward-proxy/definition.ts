@@ -70,8 +70,7 @@ export default defineKind({
   // biome-ignore format: a table
   presets: [
     preset("squid", "Squid, 4 cores, 33% hit ratio", { hitRatio: 0.33 },
-      estimate("A third of reads are hits if many users read the same pages."),
-      { formerTitles: ["Squid, 4 cores, a third of the reads cached"] }),
+      estimate("A third of reads are hits if many users read the same pages.")),
     preset("egress-proxy-without-a-cache", "Egress proxy without a cache",
       { instances: 2, capacityPerSecond: 40_000, latencyMs: 0.3 },
       estimate("10,000 req/s per core for forwarding without a cache.")),

@@ -49,7 +49,6 @@ export default defineKind({
       estimate("The extra hop adds 0.5 ms. The 99.95% SLA is unverified.")),
     preset("self-hosted-border-router", "Self-hosted border router",
       { concurrency: 1, capacityPerSecond: 1_000_000, ...manualRecovery },
-      estimate("A router that forwards 1 million packets or requests per second."),
-      { formerTitles: ["Own border router"] }),
+      estimate("A router that forwards 1 million packets or requests per second.")),
   ],
 });

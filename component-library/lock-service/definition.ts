@@ -79,11 +79,9 @@ export default defineKind({
       estimate("Acquiring the lock on three of five nodes in parallel takes about 1 ms.")),
     preset("one-lock", "One lock, held during downstream calls",
       { concurrency: 1, capacityPerSecond: 200, holdsWorkerWhileWaiting: true },
-      estimate("5 ms to acquire and release the lock, plus the critical section."),
-      { formerTitles: ["One lock, with the guarded work behind it"] }),
+      estimate("5 ms to acquire and release the lock, plus the critical section.")),
     preset("100-locks-by-key", "100 locks by key, held during downstream calls",
       { concurrency: 100, capacityPerSecond: 20_000, holdsWorkerWhileWaiting: true },
-      estimate("5 ms to acquire and release a lock, plus the critical section."),
-      { formerTitles: ["100 locks by key, with the guarded work behind them"] }),
+      estimate("5 ms to acquire and release a lock, plus the critical section.")),
   ],
 });

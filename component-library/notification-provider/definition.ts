@@ -66,8 +66,7 @@ export default defineKind({
   presets: [
     preset("twilio-sms-from-one-long-code", "Twilio, SMS from one long code",
       { rateLimitPerSecond: 1, burst: 10, limiterPolicy: "leaky-bucket", latencyMs: 250, promisedAvailability: 0.9995 },
-      published("Twilio sends 1 message/s per long code and queues the excess. In the US, the limit for a registered number (A2P 10DLC) depends on its trust score (unverified).", "vendor", "2026-12"),
-      { formerTitles: ["Twilio, SMS from one long number"] }),
+      published("Twilio sends 1 message/s per long code and queues the excess. In the US, the limit for a registered number (A2P 10DLC) depends on its trust score (unverified).", "vendor", "2026-12")),
     preset("twilio-sms-from-a-short-code", "Twilio, SMS from a short code",
       { rateLimitPerSecond: 100, burst: 1000, limiterPolicy: "leaky-bucket", latencyMs: 250,
         promisedAvailability: 0.9995 }, published("Twilio sends 100 messages/s per short code.", "vendor", "2026-12")),
@@ -88,7 +87,6 @@ export default defineKind({
       estimate("A generic provider with 30 req/s and 250 ms latency.")),
     preset("text-messages", "Text messages, 3 segments each",
       { rateLimitPerSecond: 100, burst: 1000, limiterPolicy: "leaky-bucket", partsPerMessage: 3 },
-      estimate("Messages of 300 to 450 characters, with a limit of 100 SMS segments/s."),
-      { formerTitles: ["Text messages of three parts"] }),
+      estimate("Messages of 300 to 450 characters, with a limit of 100 SMS segments/s.")),
   ],
 });

@@ -34,8 +34,7 @@ export default defineKind({
       { rateLimitPerSecond: 100, latencyMs: 400, promisedAvailability: 0.9995 },
       estimate("A generic provider with 100 req/s and 400 ms latency.")),
     preset("card-payments-in-europe", "Card payments in Europe, 3-D Secure", { challengedRatio: 0.33 },
-      estimate("A third of payments require confirmation in a banking app, which takes 15 s on average."),
-      { formerTitles: ["Card payments in Europe, confirmed by the payer"] }),
+      estimate("A third of payments require confirmation in a banking app, which takes 15 s on average.")),
   ],
 });
 

@@ -39,11 +39,9 @@ export default defineKind({
     preset("aws", "AWS", {}, defined("Groups components and never fails.")),
     preset("microsoft-azure", "Microsoft Azure", {}, defined("Groups components and never fails.")),
     preset("google-cloud", "Google Cloud", {}, defined("Groups components and never fails.")),
-    preset("on-premises-data-center", "On-premises data center", {}, defined("Groups components and never fails."),
-      { formerTitles: ["Own data centre"] }),
+    preset("on-premises-data-center", "On-premises data center", {}, defined("Groups components and never fails.")),
     preset("provider-with-global-outages", "Provider with global outages, 2 hours per 5 years",
       { mtbfHours: 43_830, mttrMinutes: 120 },
-      estimate("One two-hour outage every five years. Provider-wide outages are rare."),
-      { formerTitles: ["Provider that fails as a whole, two hours in five years"] }),
+      estimate("One two-hour outage every five years. Provider-wide outages are rare.")),
   ],
 });

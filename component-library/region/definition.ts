@@ -61,13 +61,9 @@ export default defineKind({
   caption: () => "region",
   // biome-ignore format: a table
   presets: [
-    preset("backup-and-restore", "Region, backup and restore", { recovery: "backup-and-restore" }, strategySource,
-      { formerTitles: ["Region, backups elsewhere"] }),
-    preset("pilot-light", "Region, pilot light", { recovery: "pilot-light" }, strategySource,
-      { formerTitles: ["Region, pilot light elsewhere"] }),
-    preset("warm-standby", "Region, warm standby", { recovery: "warm-standby" }, strategySource,
-      { formerTitles: ["Region, warm standby elsewhere"] }),
-    preset("active-active", "Region, active-active", { recovery: "active-active" }, strategySource,
-      { formerTitles: ["Region, another serves as well"] }),
+    preset("backup-and-restore", "Region, backup and restore", { recovery: "backup-and-restore" }, strategySource),
+    preset("pilot-light", "Region, pilot light", { recovery: "pilot-light" }, strategySource),
+    preset("warm-standby", "Region, warm standby", { recovery: "warm-standby" }, strategySource),
+    preset("active-active", "Region, active-active", { recovery: "active-active" }, strategySource),
   ],
 });

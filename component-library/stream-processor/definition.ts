@@ -75,8 +75,7 @@ export default defineKind({
   // biome-ignore format: a table
   presets: [
     preset("apache-flink-immediate-output", "Apache Flink, immediate output", { instances: 3 },
-      defined("Three instances with default settings."),
-      { formerTitles: ["Apache Flink, results at once"] }),
+      defined("Three instances with default settings.")),
     preset("apache-flink-exactly-once-a-checkpoint-every-10-s", "Apache Flink, exactly once, a checkpoint every 10 s",
       { instances: 3, resultIntervalMs: 10_000 }, defined("Results are emitted at each checkpoint, every 10 s.")),
     preset("spark-structured-streaming", "Spark Structured Streaming, micro-batches of 1 s",
@@ -86,8 +85,7 @@ export default defineKind({
     preset("apache-storm", "Apache Storm", { instances: 3, capacityPerSecond: 40_000, latencyMs: 0.1 },
       estimate("10,000 events/s per slot for stateless processing.")),
     preset("google-dataflow", "Google Dataflow, 1-minute windows", { instances: 3, resultIntervalMs: 60_000 },
-      defined("Results are emitted at the end of each minute."),
-      { formerTitles: ["Google Dataflow, windows of a minute"] }),
+      defined("Results are emitted at the end of each minute.")),
     preset("ksqldb", "ksqlDB", { instances: 2, capacityPerSecond: 10_000, latencyMs: 0.4, resultIntervalMs: 100 },
       estimate("2,500 events/s per core, because statements are interpreted.")),
     preset("managed-stream-processing", "Managed stream processing",

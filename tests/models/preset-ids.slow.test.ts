@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { searchComponents } from "#src/core/component-api/component-search.ts";
-import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { findNamedPresets } from "#src/io/text-syntax/find-named-presets.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import released from "./released-presets.json" with { type: "json" };
 
@@ -22,19 +22,24 @@ test("every preset has a unique ID that released-presets.json lists with its tit
 
 test("every released title finds its preset", () => {
   const lost = Object.entries(released).flatMap(([id, titles]) =>
-    titles.filter((title) => !findPresets(catalog.values(), title).some(({ preset }) => preset.id === id)),
+    titles.filter((title) => !findNamedPresets(title).some(({ preset }) => preset.id === id)),
   );
   expect(lost).toEqual([]);
 });
 
-test("an ID or a former title selects the preset in text and search, and its type in a design file", () => {
-  for (const { id, title, formerTitles = [], kind, settings } of presets) {
-    for (const text of [id, ...formerTitles]) {
-      expect.soft(readNode(`zork (${text})`), text).toEqual({ name: "Zork", kind, settings, warnings: [] });
-      expect.soft(searchComponents(catalog.values(), text)[0]?.choice, text).toEqual({ kind, preset: title });
-      expect.soft(kindDirectory.findByAlias(text), text).toEqual([kind]);
-    }
+test("an ID selects the preset in text and search, and its type in a design file", () => {
+  for (const { id, title, kind, settings } of presets) {
+    expect.soft(readNode(`zork (${id})`), id).toEqual({ name: "Zork", kind, settings, warnings: [] });
+    expect.soft(searchComponents(catalog.values(), id)[0]?.choice, id).toEqual({ kind, preset: title });
+    expect.soft(kindDirectory.findByAlias(id), id).toEqual([kind]);
   }
+});
+
+test("a former title selects the preset in text", () => {
+  const titles = new Map(Object.entries(released));
+  for (const { id, title, kind, settings } of presets)
+    for (const former of titles.get(id)?.filter((each) => each !== title) ?? [])
+      expect.soft(readNode(`zork (${former})`), former).toEqual({ name: "Zork", kind, settings, warnings: [] });
 });
 
 test.each([

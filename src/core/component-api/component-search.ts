@@ -41,7 +41,7 @@ export function searchComponents(kinds: Iterable<ComponentKind>, query: string):
   const normalizedQuery = normalizeForSearch(query);
   if (normalizedQuery === "") return [];
   const all = [...kinds];
-  const exact = findPresets(all, query).filter(({ by }) => by !== "title");
+  const exact = findPresets(all, query).filter(({ by }) => by === "id");
   if (exact.length > 0) return exact.map(({ kind, preset }) => presetEntry(kind, preset.title, "product"));
   // Try the query without its vendor or plural ending only if the exact query finds nothing.
   for (const form of [normalizedQuery, stripVendor(normalizedQuery), ...singularsOf(normalizedQuery)]) {

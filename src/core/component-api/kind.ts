@@ -382,8 +382,6 @@ export interface Preset {
   /** Never changes. `defineKind` prefixes it with the type's ID, as in "cache/memcached". */
   readonly id: string;
   readonly title: string;
-  /** Titles from earlier releases, which saved text can still contain. */
-  readonly formerTitles?: readonly string[];
   readonly settings: UnknownRecord;
   /** The source of the preset's values. It must identify any estimates. */
   readonly source: SettingSource;

@@ -4,7 +4,7 @@ import { modelSettingsIn } from "#src/analysis/inference/names/model-settings.ts
 import { parseName } from "#src/analysis/inference/names/parse-name.ts";
 import { presetForName } from "#src/analysis/inference/names/preset-for-name.ts";
 import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
-import { findPresets, type PresetMatch } from "#src/core/component-api/find-presets.ts";
+import type { PresetMatch } from "#src/core/component-api/find-presets.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
@@ -13,6 +13,7 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singular } from "#src/core/util/words.ts";
+import { findNamedPresets } from "./find-named-presets.ts";
 
 export const kindsByTitle: ReadonlyMap<string, string> = new Map(
   [...catalog.values()].flatMap(({ id, title }) => [id, title].map((name) => [normalizeForSearch(name), id] as const)),
@@ -47,7 +48,7 @@ export function typeInParentheses(
   const listed = product === "" || namesProduct(option) ? null : variantOf(product, option, null);
   if (listed !== null && typeInParentheses(baseName, product) !== null) return listed;
   const named = baseName !== "" && description.test(qualifier) ? null : findKindByName(qualifier);
-  if (namesModel(baseName, qualifier) && findPresets(catalog.values(), qualifier).length === 0) return null;
+  if (namesModel(baseName, qualifier) && findNamedPresets(qualifier).length === 0) return null;
   const variant = variantOf(baseName, qualifier, named);
   if (variant !== null) return variant;
   const match = choosePreset(baseName, qualifier, named);
@@ -101,8 +102,7 @@ export function namesModel(baseName: string, qualifier: string): boolean {
 function variantOf(baseName: string, qualifier: string, namedKind: string | null) {
   const [{ kind }, joined] = [recognizeName(baseName), `${baseName} ${qualifier}`];
   if (kind === null || !namesProduct(baseName) || recognizeName(joined).kind !== kind) return null;
-  if (findEntries(splitWords(qualifier)).length === 0 && findPresets(catalog.values(), qualifier).length > 0)
-    return null;
+  if (findEntries(splitWords(qualifier)).length === 0 && findNamedPresets(qualifier).length > 0) return null;
   const preset = settingsOfProduct(joined, kind);
   if (!sameJson(preset, settingsOfProduct(baseName, kind))) return { kind, preset };
   const normalize = (text: string): string => ` ${splitWords(text.toLowerCase()).map(singular).join(" ")} `;
@@ -129,7 +129,7 @@ function isDescriptive(baseName: string, qualifier: string, namedKind: string | 
  * as "Airflow", also keeps its standard preset.
  */
 function choosePreset(baseName: string, qualifier: string, namedKind: string | null): PresetMatch | undefined {
-  const matches = findPresets(catalog.values(), qualifier);
+  const matches = findNamedPresets(qualifier);
   if (matches[0]?.by !== "title") return matches[0];
   if (namedKind !== null && findEntries(splitWords(qualifier)).length > 0) return undefined;
   if (namedKind !== null) return matches.find(({ kind }) => kind.id === namedKind);

@@ -1,10 +1,9 @@
-import { catalog } from "#library/catalog.ts";
 import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
-import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { findNegations, type Negation } from "#src/core/util/negations.ts";
 import { maxScanLength, scanAmounts } from "./facts/scan-amounts.ts";
 import { deploymentWord, subjectOf } from "./facts/split-name.ts";
+import { findNamedPresets } from "./find-named-presets.ts";
 import type { ParseWarning } from "./parsed-text.ts";
 import { findSettingKeywords } from "./phrases/setting-keywords.ts";
 import { readAmounts } from "./read-amounts.ts";
@@ -62,7 +61,7 @@ function isInSetting(text: string, { offset, text: words }: Negation): boolean {
   const [inside = ""] = text.slice(start + 1).split(")", 1);
   const lead = text.slice(start, offset);
   const isPair = text.charAt(offset + words.length) === ":" || /[:=][^,]*$|"/.test(lead);
-  return isPair || findPresets(catalog.values(), inside.trim()).length > 0;
+  return isPair || findNamedPresets(inside.trim()).length > 0;
 }
 
 function isRemark({ denied, isAbsence }: Negation, before: string, { isNamed }: NegationContext): boolean {

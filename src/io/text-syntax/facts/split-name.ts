@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
-import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
+import { findNamedPresets } from "../find-named-presets.ts";
 import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
@@ -157,7 +157,7 @@ const listItem = /(?=\S)(?:"[^"]{0,400}"|\{[^{}]{0,4000}\}|\[[^[\]]{0,400}\]|(?<
 const pair = /^(\p{L}[\p{L}\d ._/'-]{0,60}?|\d-\p{L}[\p{L} ]{0,40})\s?(?::\s|:(?=\d)|=)\s*(\S.*)$/su;
 const fieldItem = /^(?:product name|monthly cost|ranges\.\w+): |^[a-z ]{1,40} trait(?:: \w+)?$| range: \[/i;
 
-const isPreset = (text: string): boolean => findPresets(catalog.values(), text).length > 0;
+const isPreset = (text: string): boolean => findNamedPresets(text).length > 0;
 
 function readParentheses(inside: string, offset: number, context: AmountContext): Omit<SplitName, "rest"> {
   const { subject: name, hasRate } = context;

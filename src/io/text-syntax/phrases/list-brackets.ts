@@ -1,6 +1,5 @@
-import { catalog } from "#library/catalog.ts";
-import { findPresets } from "#src/core/component-api/find-presets.ts";
 import type { Cursor } from "../cursor.ts";
+import { findNamedPresets } from "../find-named-presets.ts";
 
 const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
 /** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */
@@ -8,7 +7,7 @@ const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}
 
 function startsRoundList(cursor: Cursor): boolean {
   const found = cursor.matchSticky(roundList);
-  return found !== null && findPresets(catalog.values(), found[1] ?? "").length === 0;
+  return found !== null && findNamedPresets(found[1] ?? "").length === 0;
 }
 
 /** Tracks the brackets around a name or a list. Brackets aren't part of a name. */
