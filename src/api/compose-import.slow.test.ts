@@ -119,7 +119,7 @@ describe("workers", () => {
   test("a chosen machine adds no capacity beyond one core per process", () => {
     const { app = {} } = open(project("app: {build: ., command: puma -w 4 -t 5:5}")).nodes;
     const kind = catalog.get("service");
-    const capacityOn = (machine: string) => kind?.serving(withMachine(kind, app, machine))?.capacityPerSecond;
+    const capacityOn = (machine: string) => kind?.serving(withMachine(app, machine))?.capacityPerSecond;
     // A request takes 40 ms of CPU time, so one core serves 25 req/s.
     expect(["c6i.large", "c6i.2xlarge", ""].map(capacityOn)).toEqual([50, 100, 100]);
   });

@@ -119,7 +119,7 @@ test.each(machineKinds)("a larger machine never serves less or costs less: $id",
       const sizes = machine
         ? [machine, ...largerMachines(machine)].map(({ id }) => id)
         : [0.5, 2, 8].map((cpus) => ({ cpusPerInstance: cpus, ramBytes: cpus * 4e9 }));
-      const results = sizes.map((size) => measure(withMachine(kind, { hosting: hosting.id, productId }, size)));
+      const results = sizes.map((size) => measure(withMachine({ hosting: hosting.id, productId }, size)));
       for (const metric of ["capacity", "cost"] as const) {
         // Rounding hides floating-point noise between equal capacities.
         const values = results.map((result) => Math.fround(result[metric]));
@@ -205,7 +205,7 @@ test.each<[string, string, string, (id: string) => object]>([
       const files = [{ path: "main.tfstate", text: state }] as const;
       const graph = unwrap(readGraph({ files, findFile: () => undefined }));
       const imported = unwrap(buildImport({ graph, files, formats: [] }, {})).design;
-      const chosen = resultOf({ ...unsized, settings: withMachine(kind, unsized.settings ?? {}, id) });
+      const chosen = resultOf({ ...unsized, settings: withMachine(unsized.settings ?? {}, id) });
       expect(resultOf(nodeOf(sketchFrom(`users 200/s -> ${name} (${id})`))), "typed").toEqual(chosen);
       expect(resultOf(nodeOf(imported)), "imported").toEqual(chosen);
     });

@@ -158,7 +158,7 @@ it("never changes a configured capacity, latency, or distribution for a machine,
         const kind = catalog.get(id);
         if (kind === undefined) throw new Error(id);
         const before = nodeOf(one(id, speed));
-        const after = nodeOf(one(id, withMachine(kind, { ...speed, workload }, machine), { payloadBytes: 1e6 }));
+        const after = nodeOf(one(id, withMachine({ ...speed, workload }, machine), { payloadBytes: 1e6 }));
         expect([after.capacityPerSecond, after.residenceMs]).toEqual([before.capacityPerSecond, before.residenceMs]);
       },
     ),

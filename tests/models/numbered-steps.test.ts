@@ -151,14 +151,11 @@ function withNumberedJourney(ratePerSecond: number): Design {
   return { ...rated, journeys: put(rated.journeys, { ...writes, numbered: true }) };
 }
 
-test.each([
-  [0, 0],
-  [100, 2],
-])("a stored journey with a rate of %i hands its numbers over, and leaves %i journeys", (rate, count) => {
+test.each([0, 100])("a stored journey with a rate of %i hands its numbers over", (rate) => {
   const stored = withNumberedJourney(rate);
   const opened = withStoredSteps(stored, catalog);
   expect([numbersOf(stored), numbersOf(opened)]).toEqual([numbersOf(numbered), numbersOf(numbered)]);
-  expect([...opened.journeys.values()].map((journey) => journey.numbered)).toEqual(Array(count).fill(undefined));
+  expect([...opened.journeys.values()].map((journey) => journey.numbered)).toEqual([undefined, undefined]);
 });
 
 test("async calls follow the response, with the route's labels", async () => {

@@ -1,13 +1,9 @@
 import type { Catalog } from "#src/analysis/compile/resolve/resolved-design.ts";
 import { mapRecords, omit, withField } from "#src/core/design/commands/command-result.ts";
-import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Annotation, Design, DesignEdge, Journey, Step } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
-import { journeysFrom } from "#src/core/design/queries.ts";
 import { compareSteps } from "#src/core/design/text/parse-step.ts";
 import { appendTo, nonEmpty, unique } from "#src/core/util/collections.ts";
 import { memoize } from "#src/core/util/memoize.ts";
-import { valueOrNull } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DrawnStep, numberedSteps } from "./numbered-steps.ts";
 
@@ -92,22 +88,5 @@ export const withStoredSteps = memoize((design: Design, catalog: Catalog): Desig
   const journey = numberedJourneyOf(design);
   const steps = journey === undefined ? [] : numberedSteps(design, catalog, journey.id);
   if (journey === undefined || steps.length === 0) return design;
-  const numbered = withSteps(design, steps);
-  const siblings = journeysFrom(numbered, journey.source);
-  if (!siblings.every((each) => isPlaceholder(design, each))) return withLegendJourney(numbered, journey.id);
-  return siblings.reduce(
-    (remaining, { id }) => valueOrNull(removeJourney(remaining, { id })) ?? remaining,
-    withLegendJourney(numbered, undefined),
-  );
+  return withLegendJourney(withSteps(design, steps), journey.id);
 });
-
-const placeholderFields = new Set(["id", "name", "source", "operation", "ratePerSecond", "guessed", "traits"]);
-
-/** Earlier releases added journeys with a rate of 0 to number a sketch. One that the author has used since stays. */
-function isPlaceholder({ views, endpoints, scenarios }: Design, journey: Journey): boolean {
-  const effects = [...scenarios.values()].flatMap((scenario) => scenario.effects ?? []);
-  const isUsed = [...views.values(), ...endpoints.values(), ...effects].some((item) => item.journey === journey.id);
-  const isBare = Object.keys(journey).every((key) => placeholderFields.has(key));
-  const hasDefaultName = /: (?:read|write)s$/.test(journey.name ?? "");
-  return journey.ratePerSecond === 0 && isGuessed(journey, "operation") && isBare && hasDefaultName && !isUsed;
-}

@@ -50,7 +50,7 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
       for (const call of lookUpAll(edges, Object.keys(values)))
         edges.set(call.id, confirmGuesses(call, ["targetGroup"]));
     } else if (node !== undefined) {
-      // The model can derive a setting that an earlier release didn't store.
+      // The model can derive a setting that the design doesn't store.
       const derived = filterKeys(values, (key) => key !== "kind" && !sameJson(node.settings?.[key], values[key]));
       const stored = hasKeys(derived) ? { ...node, settings: { ...node.settings, ...derived } } : node;
       nodes.set(record, confirmGuesses(stored, Object.keys(values)));

@@ -53,7 +53,7 @@ export function guessedTraffic(
   if (guessed === undefined) return [];
   return keys.flatMap((key): readonly GuessedValue[] => {
     if (drawnOnly === true && key !== "drawnOnly") return [];
-    // Earlier releases didn't store this guess.
+    // The compiler makes this guess itself if the design doesn't store it.
     if (key === "condition" && !isRouted && settings[key] === undefined && cacheOf(edge, report) !== null)
       return [{ key, value: "miss", rule: cacheMissRule }];
     const [rule, value] = [guessed[key], key === "drawnOnly" ? drawnOnly : settings[key]];

@@ -39,7 +39,7 @@ function withModeledGuesses(design: Design, edge: DesignEdge): DesignEdge {
     delete values[key];
     delete guessed[key];
   };
-  // Earlier releases split a router's requests with its heartbeat.
+  // A router has nothing to split if its other connections are heartbeats.
   if (callsAt(model, "source", edge.source).length === 1) dropSplit("weight");
   const { members = [], standbys = [] } = setOverEdge(design, edge) ?? {};
   if (standbys.length > 0) {

@@ -1,4 +1,3 @@
-import { releasedRateLimits } from "#src/core/component-api/deployment/released-presets.ts";
 import type { Preset } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -65,7 +64,7 @@ export function limitBasisOf({ node, kind, settings, rawSettings, quotas }: Reso
   const [stored, entered] = [node.settings ?? {}, userSettings(node)];
   // Use the closest preset, because a change to its latency or SLA doesn't change its quota.
   const preset = minBy(
-    kind.presets.filter((candidate) => (candidate.settings[rateKey] ?? releasedRateLimits[candidate.id]) === rate),
+    kind.presets.filter((candidate) => candidate.settings[rateKey] === rate),
     (item) => countDifferences(item, stored),
   );
   if (isVendor && preset?.source.confidence === "vendor") return "quota";

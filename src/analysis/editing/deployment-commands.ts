@@ -82,12 +82,12 @@ function movedSettings(node: DesignNode, kind: ComponentKind, hosting: string): 
   const settings = withHosting(kind, node.settings ?? {}, hosting);
   if (!machine) return settings;
   const size = { cpusPerInstance: machine.cpus, ramBytes: machine.memoryBytes };
-  return withMachine(kind, settings, comparableMachine(findHosting(hosting), machine)?.id ?? size);
+  return withMachine(settings, comparableMachine(findHosting(hosting), machine)?.id ?? size);
 }
 
 /** Keeps the hosting, unless the machine belongs to another one. */
 export const chooseMachine = componentCommand<{ readonly choice: MachineChoice }>((design, node, kind, { choice }) => {
-  const settings = withMachine(kind, node.settings ?? {}, choice);
+  const settings = withMachine(node.settings ?? {}, choice);
   const before = kind.deployment(node.settings)?.hosting;
   if (!before) return replaceSettings(design, node, settings, sizeSettings);
   const machine = typeof choice === "string" ? findMachine(choice) : null;
@@ -98,8 +98,7 @@ export const chooseMachine = componentCommand<{ readonly choice: MachineChoice }
       (offer.vendor === machine?.vendor && (implied.vendor === null || impliedHosting(kind.id, offer) === implied)),
   );
   const hosting = isOffered ? before : implied;
-  const kept =
-    hosting === before ? settings : withMachine(kind, withHosting(kind, node.settings ?? {}, hosting.id), choice);
+  const kept = hosting === before ? settings : withMachine(withHosting(kind, node.settings ?? {}, hosting.id), choice);
   return replaceSettings(design, node, { ...kept, hosting: hosting.id }, sizeSettings);
 });
 
@@ -150,7 +149,7 @@ export const chooseProduct = componentCommand<{ readonly productId: string }>((d
   if (product?.isEmbedded)
     moved = { ...without(movedSettings(node, kind, ""), [...sizeSettings, ...countSettings]), hosting: "" };
   const size = Object.entries(moved ?? {}).filter(([key]) => sizeSettings.includes(key) && !isGuessed(node, key));
-  const kept: Settings = { ...withMachine(kind, moved ?? {}, ""), ...Object.fromEntries(size), productId };
+  const kept: Settings = { ...withMachine(moved ?? {}, ""), ...Object.fromEntries(size), productId };
   const [before = {}, after = {}] = [kind.deployment(node.settings)?.product, product].map((each) =>
     without(productDefaults(kind, each), [...sizeSettings, ...countSettings, "hosting", "billing", "workload"]),
   );

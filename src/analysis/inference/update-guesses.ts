@@ -10,7 +10,7 @@ import { forwards, roleOf } from "./sketch.ts";
 
 /**
  * Reruns inference after an edit, but changes a stored guess only if the edit changes what the rules would guess. Other
- * guesses stay, even if an earlier release made them.
+ * guesses stay, even if the rules would now guess otherwise.
  */
 export function updateGuesses(before: Design, drawn: Design): Design {
   const edited = settleShapes(drawn);

@@ -9,7 +9,7 @@ import { findShardLabels, leadsToShards, shardsInBox, withLabelSettings } from "
 
 /**
  * Reads the usual diagrams of shards, replicas, and standbys as the systems that they show. It keeps every ID, and
- * overrides only guesses. The result is never stored, so it also corrects the guesses of earlier releases.
+ * overrides only guesses. The result is never stored.
  */
 export function readArrows(drawn: Design, catalog: Catalog): Design {
   const design = withLabelSettings(withTrueDirections(drawn, catalog), catalog);

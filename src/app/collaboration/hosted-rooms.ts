@@ -8,8 +8,7 @@ const storedRoom = (designId: string) => jsonItem(() => localStorage, `plimsoll.
  * so that exports, share links, and backups can't contain their keys.
  */
 export function readHostedRoom(designId: string): unknown {
-  // Check `sessionStorage` first. Older releases stored the room there, and it's the fallback if `localStorage` is full
-  // or blocked.
+  // Check `sessionStorage` first, because it's the fallback if `localStorage` is full or blocked.
   return tabRoomStorage(designId).read() ?? storedRoom(designId).read();
 }
 

@@ -1,3 +1,4 @@
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { jsonItem } from "#src/editor/storage/json-item.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";
@@ -9,6 +10,8 @@ export interface FileLink extends Omit<WatchedFile, "text"> {
   readonly token: string | null;
   /** The checksum of the design's text when it last matched the file's `version`. */
   readonly printed: string;
+  /** The design format of that text. */
+  readonly printedFormat: number;
 }
 
 const item = jsonItem(() => localStorage, "plimsoll.watched-files");
@@ -16,7 +19,12 @@ let unstoredLinks: readonly FileLink[] | null = null;
 
 export function readLinks(): readonly FileLink[] {
   const links = unstoredLinks ?? item.read();
-  return Array.isArray(links) ? links : [];
+  return Array.isArray(links) ? links.map(upgradeLink) : [];
+}
+
+/** A checksum from another format never matches. Reading the file again avoids saving a design that has no edits. */
+function upgradeLink(link: FileLink): FileLink {
+  return link.isText || link.printedFormat === currentVersion ? link : { ...link, version: "" };
 }
 
 export function findActiveLink(designId: string): FileLink | undefined {

@@ -32,7 +32,7 @@ async function changeFile(session: Session, edit: (text: string) => string, isTe
   const file = { id: "file", name: "shop.txt", isText };
   vi.stubGlobal("fetch", async () => Response.json({ ...file, version: "2", text: edit(text) }));
   onTestFinished(() => void vi.unstubAllGlobals());
-  const link = { ...file, version: "1", designId: "d", token: "token", printed: checksum(text) };
+  const link = { ...file, version: "1", designId: "d", token: "token", printed: checksum(text), printedFormat: 2 };
   const options = { saveCopy: () => expect.unreachable("Only the file changed"), signal: new AbortController().signal };
   expect(await syncFile(session, link, options)).toBe(session.getStored());
 }

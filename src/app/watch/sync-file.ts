@@ -1,3 +1,4 @@
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -35,7 +36,7 @@ export async function syncFile(
   async function record(synced: Design, version: string): Promise<Design> {
     const { printed } = await print(synced, link);
     await session.flush();
-    updateLink(link.id, { version, printed }, getState().saveState.state !== "failed");
+    updateLink(link.id, { version, printed, printedFormat: currentVersion }, getState().saveState.state !== "failed");
     return synced;
   }
 

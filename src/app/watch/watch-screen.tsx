@@ -3,6 +3,7 @@ import styles from "#src/app/application.module.css";
 import { hashOf } from "#src/app/route.ts";
 import { addDesign, storage } from "#src/app/services.ts";
 import { StatusScreen } from "#src/app/status-screen.tsx";
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { findById } from "#src/core/util/collections.ts";
@@ -42,6 +43,6 @@ async function linkDesign(token: string): Promise<string> {
   const design = withFileTitle(read, file);
   const printed = checksum(await printContent(design, file.isText));
   const designId = await addDesign(design);
-  updateLink(file.id, { ...fields, designId, token, printed });
+  updateLink(file.id, { ...fields, designId, token, printed, printedFormat: currentVersion });
   return designId;
 }

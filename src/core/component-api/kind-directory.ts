@@ -3,6 +3,7 @@ import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { searchComponents } from "./component-search.ts";
+import { upgradeSettings } from "./deployment/upgrade-settings.ts";
 import { findPresets } from "./find-presets.ts";
 import type { ComponentKind } from "./kind.ts";
 
@@ -17,6 +18,10 @@ export function createKindDirectory(catalog: ReadonlyMap<string, ComponentKind>)
     checkSettings: (kind, settings) => catalog.get(kind)?.check(settings) ?? [],
     numberOf: (kind, settings, name) => numberOf(catalog.get(kind), settings, name),
     numericSettings: (kind) => numericFields(catalog.get(kind)).map((field) => field.name),
+    upgradeSettings(node) {
+      const kind = catalog.get(node.kind);
+      return kind === undefined ? node.settings : upgradeSettings(kind, node);
+    },
   };
 }
 

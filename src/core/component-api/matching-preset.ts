@@ -1,6 +1,5 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { findReleasedPreset } from "./deployment/released-presets.ts";
 import type { ComponentKind, Preset } from "./kind.ts";
 import { hasPresetValue } from "./replication.ts";
 
@@ -10,14 +9,8 @@ import { hasPresetValue } from "./replication.ts";
  */
 export function presetOf({ name, settings = {} }: DesignNode, kind: ComponentKind): Preset | null {
   const matching = kind.presets.filter((preset) => {
-    // Before presets had a hosting, they set an SLA.
-    const isReleased = "hosting" in preset.settings && "promisedAvailability" in settings && !("productId" in settings);
-    const entries = Object.entries(preset.settings).filter(
-      ([key]) => key !== "pricePerCall" && (!isReleased || !["productId", "hosting", "zones"].includes(key)),
-    );
-    return (
-      entries.length > (isReleased ? 1 : 0) && entries.every(([key, value]) => hasPresetValue(settings[key], value))
-    );
+    const entries = Object.entries(preset.settings).filter(([key]) => key !== "pricePerCall");
+    return entries.length > 0 && entries.every(([key, value]) => hasPresetValue(settings[key], value));
   });
   const sharesName = ({ title }: Preset) => name !== undefined && (name.startsWith(title) || title.startsWith(name));
   // Prefer the more specific title: "Kong, 4 cores" over "Kong".
@@ -32,7 +25,7 @@ export function presetOf({ name, settings = {} }: DesignNode, kind: ComponentKin
     sharesName(preset) ||
     "productId" in preset.settings ||
     applied.every((other) => countEqual(other) <= countEqual(preset));
-  return maxBy(matching.filter(isPlausible), score) ?? findReleasedPreset(kind, settings)?.preset ?? null;
+  return maxBy(matching.filter(isPlausible), score) ?? null;
 }
 
 /** Returns the presets in the node's capacity mode. A preset's title names its mode, even if it's the default. */

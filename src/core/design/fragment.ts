@@ -3,7 +3,7 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { attachedItemId, detachArrowEnds } from "./annotations.ts";
 import { reparentItem } from "./commands/reparent-item.ts";
-import { currentVersion, tableSchemas } from "./design-schema.ts";
+import { currentVersion, tableSchemas, versionSchema } from "./design-schema.ts";
 import type {
   Annotation,
   Design,
@@ -25,6 +25,7 @@ import { normalizeImages } from "./file/normalize-images.ts";
 import { parseJsonText } from "./file/parse-json-text.ts";
 import { printJson } from "./file/print-json.ts";
 import { readDesignFile } from "./file/read-design-file.ts";
+import { upgradeRecord } from "./file/upgrade-design.ts";
 import { type ValidationError, ValidationErrorList } from "./file/validation-error.ts";
 import { WarningList } from "./file/warning-list.ts";
 import type { DesignImage } from "./image-header.ts";
@@ -69,7 +70,7 @@ const fragmentFormat = "plimsoll-fragment";
 
 const fragmentSchema = recordOf({
   format: v.literal(fragmentFormat, `the string "${fragmentFormat}"`),
-  version: v.literal(currentVersion, `the number ${currentVersion}`),
+  version: versionSchema,
   nodes: v.exactOptional(tableSchemas.nodes),
   edges: v.exactOptional(tableSchemas.edges),
   annotations: v.exactOptional(tableSchemas.annotations),
@@ -217,6 +218,7 @@ export function readFragment(text: string, kinds: KindDirectory): Result<Fragmen
   checkReferences(value, kinds, errors, "fragment");
   if (errors.all.length > 0) return fail(errors.all.map(toLocatedProblem));
   if (fragment === null) throw new Error("Schema validation failed without reporting an error");
-  const { format: _format, version: _version, ...tables } = fragment;
-  return succeed({ nodes: [], edges: [], annotations: [], ...tables });
+  const { format: _format, version, nodes = [], ...tables } = fragment;
+  const upgraded = nodes.map((node) => upgradeRecord("nodes", node, { version, kinds }));
+  return succeed({ nodes: upgraded, edges: [], annotations: [], ...tables });
 }

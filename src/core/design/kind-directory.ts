@@ -1,3 +1,5 @@
+import type { DesignNode, Settings } from "./document.ts";
+
 /** A validation error in a kind's settings. `path` is relative to the settings object. */
 export interface SettingError {
   readonly path: readonly (string | number)[];
@@ -27,6 +29,8 @@ export interface KindDirectory {
    */
   numberOf(kind: string, settings: unknown, name: string): number | null | undefined;
   numericSettings(kind: string): readonly string[];
+  /** For `upgradeDesign`. Returns the node's own settings object if nothing changes. */
+  upgradeSettings(node: DesignNode): Settings | undefined;
 }
 
 export type IsContainer = KindDirectory["isContainer"];

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { definedFields, maxBy, minBy, sum, sumBy, totalsBy } from "./collections.ts";
 import { postOrder, reachableFrom } from "./graph.ts";
 import { memoize } from "./memoize.ts";

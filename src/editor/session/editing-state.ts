@@ -1,7 +1,10 @@
+import * as v from "valibot";
+import { kindDirectory } from "#library/catalog.ts";
 import { type Change, diffDesigns } from "#src/core/design/change.ts";
-import { currentVersion } from "#src/core/design/design-schema.ts";
+import { currentVersion, versionSchema } from "#src/core/design/design-schema.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
+import { type StoredFormat, upgradeChange } from "#src/core/design/file/upgrade-design.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { readProposalRemovals, readRemovedItems } from "#src/core/design/removed/read-removed-items.ts";
 import { noRemovedItems, type ProposalRemovals, type RemovedItems } from "#src/core/design/removed/removed-items.ts";
@@ -21,7 +24,7 @@ interface EditingState {
 
 export const emptyEditingState: EditingState = { steps: { done: [], undone: [] }, drafts: new Map() };
 
-/** Increment this when the format changes. Data in other versions is discarded, because it isn't part of the design. */
+/** The version of this container. `design` gives the format of the records in it. */
 const version = 1;
 const maxSteps = 100;
 const maxDrafts = 100;
@@ -118,19 +121,20 @@ function serializeSelection(selection: Selection | undefined): readonly unknown[
   return proposalId === undefined ? fields.filter(Boolean) : fields;
 }
 
-/** Parses serialized editing state. Returns an empty state if the text is invalid or has another version. */
+/** Parses serialized editing state. Returns an empty state if the text is invalid, or from a newer release. */
 export function parseEditingState(text: string | null, saved: Design): EditingState {
   if (text === null) return emptyEditingState;
   try {
     const value: unknown = JSON.parse(text);
-    if (!isPlainRecord(value) || value["version"] !== version || value["design"] !== currentVersion)
-      return emptyEditingState;
-    const removedItems = readRemovedItems(value["removed"]);
-    const proposalRemovals = readProposalRemovals(value["proposalRemovals"], saved);
+    if (!isPlainRecord(value) || value["version"] !== version) return emptyEditingState;
+    const format = { version: v.parse(versionSchema, value["design"]), kinds: kindDirectory };
+    const parseSteps = (steps: unknown): UndoStep[] => expectArray(steps).map((step) => parseStep(step, format));
+    const removedItems = readRemovedItems(value["removed"], format);
+    const proposalRemovals = readProposalRemovals(value["proposalRemovals"], saved, format);
     return {
       ...(removedItems && { removedItems }),
       ...(proposalRemovals && { proposalRemovals }),
-      steps: { done: expectArray(value["done"]).map(parseStep), undone: expectArray(value["undone"]).map(parseStep) },
+      steps: { done: parseSteps(value["done"]), undone: parseSteps(value["undone"]) },
       drafts: new Map(expectArray(value["drafts"]).map(parseDraft)),
     };
   } catch {
@@ -138,14 +142,14 @@ export function parseEditingState(text: string | null, saved: Design): EditingSt
   }
 }
 
-function parseStep(value: unknown): UndoStep {
+function parseStep(value: unknown, format: StoredFormat): UndoStep {
   const [label, change, before, after, proposedEdit] = expectArray(value);
   if (!isPlainRecord(change)) throw new TypeError("The undo step has no change");
   return {
     label: expectString(label),
     // The casts are unchecked. The resulting design is validated when the step is applied (`UndoStep.isFromStorage`).
-    change: change as Change,
-    ...(isPlainRecord(proposedEdit) && { proposedEdit: proposedEdit as Change }),
+    change: upgradeChange(change as Change, format),
+    ...(isPlainRecord(proposedEdit) && { proposedEdit: upgradeChange(proposedEdit as Change, format) }),
     mergeKey: null,
     atMs: 0,
     isFromStorage: true,

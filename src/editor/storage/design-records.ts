@@ -54,6 +54,12 @@ export function serializeForStorage(design: Design): string {
   return printDesignFile(replaceImagesWithRefs(design));
 }
 
+/** Returns stored text as it would be saved now, so that formats don't affect a comparison. A corrupt one stays. */
+export function reserialize(text: string, kinds: KindDirectory): string {
+  const read = readStoredDesign(String(text), kinds);
+  return read.ok ? serializeForStorage(read.value) : text;
+}
+
 export function createDesignRecord(
   id: string,
   design: Design,
@@ -108,7 +114,7 @@ export function summaryOf(record: Readonly<Record<keyof DesignRecord, unknown>>)
   };
 }
 
-/** An earlier release's record, or one from its backup, can lack the name that its design gets from its contents. */
+/** A record, such as one from a backup, can lack the name that its design gets from its contents. */
 export function withAutomaticName(record: DesignRecord, kinds: KindDirectory): DesignRecord {
   if (record.name !== defaultDesignName || record.nodeCount === 0) return record;
   const design = parseDesignRecord(record, kinds);

@@ -6,7 +6,7 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { addMergeCounts, noMergeCounts } from "#src/editor/session/merge-counts.ts";
 import type { BackupImport, DesignSummary } from "#src/editor/session/ports.ts";
 import { type DesignRecord, type PlimsollDatabase, recordVersion, type SnapshotRecord } from "./database.ts";
-import { serializeForStorage, snapshotOf, summaryOf } from "./design-records.ts";
+import { reserialize, serializeForStorage, snapshotOf, summaryOf } from "./design-records.ts";
 import { putImages } from "./image-records.ts";
 import { mergeVersions } from "./merge-versions.ts";
 
@@ -31,7 +31,9 @@ export async function importBackupDesign(
   const { designs, snapshots, versionNames, images } = database;
   const versions = listBackedUpVersions(design);
   const copy = nameAsCopy(design, kinds);
-  const normalize = (text: string) => reformat(text === copy.text ? design.text : text, kinds);
+  const normalized = new Map<string, string>();
+  const normalize = (text: string): string =>
+    normalized.getOrInsertComputed(text, () => reserialize(text === copy.text ? design.text : text, kinds));
   const isSameDesign = (left: string, right: string) => left === right || normalize(left) === normalize(right);
   return database.transaction("rw", designs, snapshots, versionNames, images, async () => {
     let original: DesignSummary | null = null;
@@ -71,12 +73,6 @@ function listBackedUpVersions(design: ReadableDesign): readonly StoredVersion[] 
   if (isRecovered && others.some((version) => version.text === text)) return others;
   const name = versions.find((version) => version.revision === revision)?.name ?? null;
   return [...others, { revision, savedAtMs, name, text }];
-}
-
-/** Returns the text as this release stores it. `text` might not be a string if the record is corrupt. */
-function reformat(text: string, kinds: KindDirectory): string {
-  const read = readStoredDesign(String(text), kinds);
-  return read.ok ? serializeForStorage(read.value) : text;
 }
 
 function nameAsCopy(design: ReadableDesign, kinds: KindDirectory): ReadableDesign {

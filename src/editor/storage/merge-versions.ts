@@ -2,7 +2,7 @@ import { findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-
 import type { StoredVersion } from "#src/core/design/file/stored-design.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { type MergeCounts, noMergeCounts } from "#src/editor/session/merge-counts.ts";
-import type { DesignRecord, PlimsollDatabase, SnapshotRecord } from "./database.ts";
+import type { DesignRecord, PlimsollDatabase } from "./database.ts";
 import { putImages } from "./image-records.ts";
 import { nameSnapshot, readSnapshots, readVersionNames } from "./snapshot-records.ts";
 
@@ -29,19 +29,27 @@ export async function mergeVersions(
   const counts = { ...noMergeCounts };
   const mergedTexts: string[] = [];
 
+  /** Returns true if the version precedes the next stored one in both revision and time. Snapshots are oldest first. */
+  function isEarlierSave(version: StoredVersion): boolean {
+    if (version.revision > stored.revision) return false;
+    if (version.revision === stored.revision) return isSameDesign(version.text, stored.text);
+    const next = snapshots.find(({ revision }) => revision > version.revision) ?? stored;
+    return version.savedAtMs === null || version.savedAtMs <= next.savedAtMs;
+  }
+
   /** Returns the revision that has the version, or null if it doesn't fit. */
   async function placeVersion(version: StoredVersion): Promise<number | null> {
     const { revision, text, name } = version;
     const occupant = snapshots.find((snapshot) => snapshot.revision === revision);
     if (occupant !== undefined && isSameDesign(occupant.text, text)) return revision;
-    if (occupant === undefined && isEarlierSave(version, stored, snapshots)) {
+    if (occupant === undefined && isEarlierSave(version)) {
       const savedAtMs = version.savedAtMs ?? stored.createdAtMs;
       await database.snapshots.put({ designId: id, revision, text, length: text.length, savedAtMs, isMerged: true });
       counts.versions += 1;
       return revision;
     }
     const canTakeName = (other: number) => name === null || (names.get(other) ?? name) === name;
-    const twin = snapshots.find((snapshot) => snapshot.text === text && canTakeName(snapshot.revision));
+    const twin = snapshots.find((snapshot) => canTakeName(snapshot.revision) && isSameDesign(snapshot.text, text));
     return twin?.revision ?? null;
   }
 
@@ -60,12 +68,4 @@ export async function mergeVersions(
   const usedImages = new Map([...images].filter(([ref]) => usedRefs.has(ref)));
   counts.images = await putImages(database, id, usedImages);
   return { counts, isComplete: mergedTexts.length === versions.length };
-}
-
-/** Returns true if the version precedes the next stored one in both revision and time. `snapshots` is oldest first. */
-function isEarlierSave(version: StoredVersion, stored: DesignRecord, snapshots: readonly SnapshotRecord[]): boolean {
-  if (version.revision > stored.revision) return false;
-  if (version.revision === stored.revision) return version.text === stored.text;
-  const next = snapshots.find(({ revision }) => revision > version.revision) ?? stored;
-  return version.savedAtMs === null || version.savedAtMs <= next.savedAtMs;
 }

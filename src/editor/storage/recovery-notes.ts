@@ -8,7 +8,7 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { DesignStorage, LoadedDesign, SaveExtras, StorageError } from "#src/editor/session/ports.ts";
 import type { RecoveredEdits, UnsavedDesign } from "#src/editor/session/storage-health.ts";
-import { designMetadata, serializeForStorage } from "./design-records.ts";
+import { designMetadata, reserialize, serializeForStorage } from "./design-records.ts";
 import { collectImages, StoredImageSet } from "./image-records.ts";
 import { jsonItem, type WebStore } from "./json-item.ts";
 import { isSameNote, noteSlots, type RecoveryNote } from "./recovery-note-slots.ts";
@@ -105,12 +105,16 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     return { design: resolveImageRefs(read.value, images), images };
   }
 
+  function hasNoteText(design: Design, note: RecoveryNote): boolean {
+    return serializeForStorage(design) === reserialize(note.text, kinds);
+  }
+
   /** True if the database already has the recovery note's edits. */
   async function isSaved(id: string, note: RecoveryNote, { design, summary }: LoadedDesign): Promise<boolean> {
-    if (serializeForStorage(design) === note.text) return true;
+    if (hasNoteText(design, note)) return true;
     if (note.revision > summary.revision) return false;
     const version = await storage.loadSnapshot(id, note.revision);
-    return version.ok && serializeForStorage(version.value) === note.text;
+    return version.ok && hasNoteText(version.value, note);
   }
 
   async function recoverSeparately(id: string, note: RecoveryNote, stored: LoadedDesign): Promise<void> {
@@ -178,8 +182,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     for (const note of slots.diverged()) await recoverSeparately(id, note, stored);
     const note = slots.latest();
     if (note === null) return loaded;
-    if (includesRecord(note, stored) && serializeForStorage(stored.design) !== note.text)
-      return applyNote(id, note, stored);
+    if (includesRecord(note, stored) && !hasNoteText(stored.design, note)) return applyNote(id, note, stored);
     // If this page wrote the note and is still saving, leave the note alone. The save deletes it.
     if (isSameNote(note, claimed.get(id)) && [...pendingSaves].some((save) => save.id === id)) return loaded;
     // The design is saved, but the note has newer field drafts and undo steps.

@@ -28,7 +28,7 @@ export function withNamedVersionBackups(database: DesignDatabase, connection: Co
     ...database,
     async load(id) {
       const loaded = await database.load(id);
-      // Covers names that an earlier release stored, and writes that failed.
+      // Covers names that have no backup yet, such as after a write that failed.
       if (loaded.ok) void backUp(id);
       return loaded;
     },

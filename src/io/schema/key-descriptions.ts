@@ -86,8 +86,10 @@ const measurementDescriptions = (table: string) => ({
   ...Object.fromEntries(Object.entries(measurementKeys).map(([key, text]) => [`${table}.measurements.${key}`, text])),
 });
 
-function describeTraits(table: TraitTable): Readonly<Record<string, string>> {
+function describeInference(table: TraitTable): Readonly<Record<string, string>> {
   return Object.fromEntries([
+    [`${table}.guessed`, guessed],
+    [`${table}.guessChecksum`, "Checksums of the guesses, which Plimsoll writes. A guess that you edit becomes yours."],
     [`${table}.traits`, "Facts that risks, plans, and interviews use. Default: guessed from the name."],
     ...traitIds[table].map((id) => [`${table}.traits.${id}`, `${traitTexts[id].meaning}.`]),
   ]);
@@ -97,7 +99,7 @@ function describeTraits(table: TraitTable): Readonly<Record<string, string>> {
 export const keyDescriptions: Readonly<Record<string, string>> = {
   $schema: "URL of this JSON Schema, for completion in text editors. Plimsoll preserves it unchanged.",
   format: 'Identifies the file as a Plimsoll design. Must be "plimsoll".',
-  version: "Version of the file format.",
+  version: "Version of the file format. Write 2. An earlier version is upgraded when it's read.",
   name: 'Title of the design, used in the editor, reports, and exports. Default: "Untitled design".',
 
   about: "Background information that reports show before the metrics.",
@@ -192,8 +194,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.ranges": "Bounds of uncertain inputs.",
   "journeys.ranges.ratePerSecond":
     "Range of the rate as [low, high], in requests per second. Requires an explicit rate.",
-  "journeys.guessed": guessed,
-  ...describeTraits("journeys"),
+  ...describeInference("journeys"),
   ...measurementDescriptions("journeys"),
 
   nodes: "Components and groups, such as zones and regions.",
@@ -220,8 +221,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.dash": "Dash pattern of a shape's or group's border.",
   "nodes.reason": "Purpose of the component, shown in reports.",
   "nodes.settings": "Settings that override the defaults of the component type.",
-  "nodes.guessed": guessed,
-  ...describeTraits("nodes"),
+  ...describeInference("nodes"),
   "nodes.ranges": "Bounds of uncertain inputs. Maps a setting name to [low, high] in the setting's unit.",
   ...measurementDescriptions("nodes"),
   "nodes.measurements.utilization": "Fraction of the component's concurrency slots that were busy.",
@@ -254,8 +254,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "edges.literalName":
     "If true, no settings are guessed from the label. A quoted label in the text syntax sets it. Default: false.",
   "edges.settings": "Call settings, such as the mode, timeout, and retries. Omitted settings use their defaults.",
-  "edges.guessed": guessed,
-  ...describeTraits("edges"),
+  ...describeInference("edges"),
   "edges.ranges": "Bounds of uncertain inputs. Maps a connection setting name to [low, high] in the setting's unit.",
   "edges.steps": 'Steps that the diagram shows on the connection, such as [2] or ["2b", "3.1"]. Default: none.',
   "edges.rateScale": "Computed from the connection's rate: a multiplier for its calls or its weight.",
@@ -331,6 +330,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "decisions.date": "Date of the decision, as free-form text.",
   "decisions.because": "Rationale for the decision.",
   "decisions.alternatives": "Other options that were considered.",
+  "decisions.listsProposals":
+    "If true, the alternatives were proposals, so only an export that includes proposals has them. Default: false.",
   "decisions.alternatives.title": "Name of the option.",
   "decisions.alternatives.text": "Details of the option, such as why it was rejected.",
   "decisions.consequences": "Consequences and trade-offs of the decision.",

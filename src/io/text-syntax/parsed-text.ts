@@ -288,6 +288,8 @@ export interface ParsedDeclarations {
     readonly store: string | null;
     readonly entities: readonly HeldEntity[];
   }[];
+  /** The design format of the declared records. */
+  readonly version: number;
   /** True if the block is marked `changesOnly`. */
   readonly isEdit: boolean;
   /** Set if an edit's declaration without an ID replaces the record that has its name, or its ends. */

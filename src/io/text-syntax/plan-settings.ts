@@ -224,7 +224,7 @@ function withoutReplacedSize(node: DesignNode, { machine, cpusPerInstance }: Set
   if (kind.check(definedFields({ machine, cpusPerInstance })).length > 0) return node;
   const own = userSettings(node);
   const ram = machine === undefined && definedFields({ ramBytes: own["ramBytes"] });
-  return { ...withoutGuessedSettings(node), settings: { ...withMachine(kind, own, ""), ...ram } };
+  return { ...withoutGuessedSettings(node), settings: { ...withMachine(own, ""), ...ram } };
 }
 
 /** Removes inferred settings. Inference later restores any that still apply. */

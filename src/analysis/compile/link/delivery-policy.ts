@@ -1,5 +1,4 @@
 import { productTimeoutOf } from "#src/core/component-api/redelivery.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
 import type { DeliveryPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
@@ -21,9 +20,7 @@ export function deliveryPolicyOf(
   if (source.kind.role !== "broker" || mode === "synchronous" || condition === "fallback") return undefined;
   const log = source.kind.messageLog(source.rawSettings);
   const maxAttempts = edge.settings?.["retries"] === undefined ? (log?.maxReceives ?? null) : retries + 1;
-  // Earlier releases stored a product's default as a guess.
-  const isAssumed = isGuessed(source.node, "visibilityTimeoutMs");
-  const visibilityTimeoutMs = timeoutMs ?? (isAssumed ? null : (log?.visibilityTimeoutMs ?? null));
+  const visibilityTimeoutMs = timeoutMs ?? log?.visibilityTimeoutMs ?? null;
   const { id } = target.node;
   // A consumer that's down receives nothing, so its messages use no attempts.
   const isAway = down.has(id) || cutEdges.has(edge.id) || (instancesLeft.has(id) && errorRatio.has(id));

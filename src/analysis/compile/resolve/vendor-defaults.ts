@@ -1,4 +1,3 @@
-import { findReleasedPreset } from "#src/core/component-api/deployment/released-presets.ts";
 import { hasUnknownCapacity } from "#src/core/component-api/deployment/unknown-limits.ts";
 import type { ComponentKind, Preset } from "#src/core/component-api/kind.ts";
 import { hasPresetValue } from "#src/core/component-api/replication.ts";
@@ -63,9 +62,10 @@ export function hasUnlimitedCapacity(node: DesignNode, kind: ComponentKind): boo
   // A store whose shards or nodes the user counts doesn't scale by itself.
   if (kind.role === "store" && isSet("instances") && hasOwnCount(node, kind)) return false;
   if (!isSet("capacityPerSecond") && !isSet("concurrency")) return true;
-  // An earlier release stored the preset's placeholder.
-  const released = findReleasedPreset(kind, entered);
-  return released !== null && kind.isUnlimited(released.preset.settings);
+  // The preset of a third-party service states a capacity only to give its service time.
+  const isFromPreset = ({ settings }: Preset): boolean =>
+    ["capacityPerSecond", "concurrency"].every((key) => key in settings && settings[key] === entered[key]);
+  return kind.role === "external" && kind.presets.some(isFromPreset);
 }
 
 /** Confirming the count that a product's preset has anyway says nothing about its capacity. */

@@ -11,7 +11,7 @@ import { type CallList, followedCall, markedEntry, withoutImpliedMarks } from ".
 
 /**
  * Derives which calls each journey makes from what the user set. `fitRates` then derives their rates.
- * @param before Only shows which lists the edit changed, and which guesses an earlier release made.
+ * @param before Only shows which lists and guesses the edit changed.
  */
 export function deriveCalls(before: Design, edited: Design): Design {
   const marked = withRouteMarks(before);

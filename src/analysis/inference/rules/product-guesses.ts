@@ -1,5 +1,4 @@
 import { catalog } from "#library/catalog.ts";
-import { findReleasedPreset } from "#src/core/component-api/deployment/released-presets.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
@@ -39,7 +38,7 @@ export function guessFromName(node: DesignNode): Settings {
     const isSpecific = entries.filter(([key]) => !deploymentSettings.includes(key)).length > 1;
     return isSpecific && entries.every(([key, value]) => hasPresetValue(configured[key], value));
   });
-  if (hasChosenPreset || findReleasedPreset(kind, configured) !== null) return {};
+  if (hasChosenPreset) return {};
   // A product on machines and a vendor's own service rule each other out.
   if ("productId" in configured && "managedService" in named) return {};
   if (configured["productId"] && "capacityPerSecond" in named && kind.deployment(named) === null) return {};
@@ -53,12 +52,12 @@ export function guessFromName(node: DesignNode): Settings {
     if ("promisedAvailability" in named) return filterKeys(named, (key) => key === "productId" && !isOpaque);
   }
   const earlier = filterKeys(node.settings ?? {}, (key) => node.guessed?.[key] === "product");
-  const predatesProducts =
+  const gainsProduct =
     "productId" in named &&
     !("productId" in (node.settings ?? {})) &&
     (hasKeys(earlier) || node.calibrated !== undefined);
   // The user set or calibrated this capacity without a product, which would change its workers and write cost.
-  if (predatesProducts && hasConfiguredCapacity(configured)) return earlier;
+  if (gainsProduct && hasConfiguredCapacity(configured)) return earlier;
   // A product's write cost is relative to its own reads, not to a capacity that the user entered. Calibration fits both.
   if (hasConfiguredCapacity(configured) && node.calibrated === undefined && !("productId" in configured)) {
     const product = kind.products.find(({ id }) => id === named["productId"]);

@@ -1,4 +1,5 @@
 import { nonEmpty } from "#src/core/util/collections.ts";
+import { mapRecords } from "../commands/command-result.ts";
 import { metadataField } from "../design-metadata.ts";
 import { currentVersion, designFileSchema } from "../design-schema.ts";
 import type { Design, JsonValue } from "../document.ts";
@@ -8,6 +9,7 @@ import { forEachTable } from "../queries.ts";
 import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { canonicalize } from "./canonical.ts";
+import { withGuessChecksum } from "./guess-checksum.ts";
 import { printJson } from "./print-json.ts";
 
 /** The root object and its tables always span multiple lines. A record wraps only if it doesn't fit on one line. */
@@ -18,7 +20,13 @@ const expandedLevels = 2;
  * settings are sorted by name. Absent fields and empty tables are omitted.
  */
 export function printDesignFile(design: Design): string {
-  return printJson(designToValue(design), expandedLevels);
+  const checked = {
+    ...design,
+    journeys: mapRecords(design.journeys, withGuessChecksum),
+    nodes: mapRecords(design.nodes, withGuessChecksum),
+    edges: mapRecords(design.edges, withGuessChecksum),
+  };
+  return printJson(designToValue(checked), expandedLevels);
 }
 
 /**

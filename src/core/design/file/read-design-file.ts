@@ -16,10 +16,12 @@ import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape, checkValueLimits } from "./check-shape.ts";
+import { confirmEditedGuesses } from "./guess-checksum.ts";
 import { toFileProblem } from "./newer-release.ts";
 import { normalizeDesign } from "./normalize-design.ts";
 import { parseJsonText, type TextLimits } from "./parse-json-text.ts";
-import { upgradeToCurrent } from "./upgrade-design.ts";
+import { readVersion } from "./read-version.ts";
+import { upgradeDesign } from "./upgrade-design.ts";
 import { formatPath, type ValidationError, ValidationErrorList } from "./validation-error.ts";
 import type { InputWarning } from "./warning-list.ts";
 
@@ -83,14 +85,15 @@ function readValue(
 ): Result<ValidatedDesign, readonly ValidationError[]> {
   const unsafeError = checkValueLimits(raw, values);
   if (unsafeError !== null) return fail([unsafeError]);
-  const upgraded = upgradeToCurrent(raw);
-  if (!upgraded.ok) return fail([upgraded.problem]);
-  const { value, warnings } = normalizeDesign(upgraded.value, kinds, isStored);
+  const versioned = readVersion(raw);
+  if (!versioned.ok) return fail([versioned.problem]);
+  const { value, warnings } = normalizeDesign(versioned.value.file, kinds, isStored);
   const errors = new ValidationErrorList();
   const file = checkShape(designFileSchema, value, [], errors);
   checkReferences(value, kinds, errors);
   if (errors.all.length > 0) return fail(errors.all);
-  const design = settleShapes(toDesign(required(file, "the validated file")));
+  const stored = toDesign(required(file, "the validated file"));
+  const design = settleShapes(upgradeDesign(stored, { version: versioned.value.version, kinds }));
   return succeed({ design: pruneViews(design), notes: [...warnings, ...findUnknownMembers(design)] });
 }
 
@@ -109,6 +112,7 @@ function findUnknownMembers({ views, nodes, journeys }: Design): readonly InputW
 
 function toDesign(file: DesignFile): Design {
   const tables = forEachTable<unknown>((name) => indexById<{ readonly id: string }>(file[name] ?? []));
+  const { journeys = [], nodes = [], edges = [] } = file;
   return {
     ...definedFields({ $schema: file.$schema }),
     name: file.name ?? defaultDesignName,
@@ -118,5 +122,8 @@ function toDesign(file: DesignFile): Design {
     ...pricesField(file.prices),
     ...cardStyleField(file.cardStyle),
     ...(tables as Pick<Design, TableName>),
+    journeys: indexById(journeys.map(confirmEditedGuesses)),
+    nodes: indexById(nodes.map(confirmEditedGuesses)),
+    edges: indexById(edges.map(confirmEditedGuesses)),
   };
 }

@@ -1,78 +1,100 @@
-import type { UnknownRecord } from "#src/core/util/collections.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+// Brings stored data up to the current design format. No code after the readers knows an earlier one.
+
+import type { Change, RecordChange } from "../change.ts";
+import { mapRecords, omit, withField } from "../commands/command-result.ts";
 import { currentVersion } from "../design-schema.ts";
-import { isPlainRecord } from "../json-value.ts";
-import { describeValue, type ValidationError } from "./validation-error.ts";
+import type { Decision, Design, DesignNode, RecordOf, TableName } from "../document.ts";
+import type { KindDirectory } from "../kind-directory.ts";
+import type { Proposal } from "../proposals/proposal.ts";
+import { forEachTable } from "../queries.ts";
 
 /**
- * A migration from one file version to the next. Never edit a released step, and add a stored design of its version
- * along with it.
+ * Upgrades one record at a time, so that it also works for the parts of a design in proposals, undo steps, and the
+ * clipboard. Don't edit the step of a released format.
  */
-interface UpgradeStep {
-  /** The input version. The step outputs version `from + 1`. */
-  readonly from: number;
-  /** A pure function that returns a new object. The input hasn't been validated yet. */
-  readonly upgrade: (file: UnknownRecord) => Record<string, unknown>;
+type UpgradeStep = { readonly [Name in TableName]?: (record: RecordOf<Name>, kinds: KindDirectory) => RecordOf<Name> };
+
+/** The format that some data was stored in, and the component types to read it with. */
+export interface StoredFormat {
+  readonly version: number;
+  readonly kinds: KindDirectory;
 }
 
-/** One step for each earlier version, in order. The list is empty because version 1 is the current version. */
-export const upgradeSteps: readonly UpgradeStep[] = [];
+const toFormat2: UpgradeStep = {
+  nodes: (node, kinds) => selectCopiedProduct(markPlaceholder(dropGuessedTimeout(node)), kinds),
+  decisions: markCopiedProposals,
+};
 
-export interface UpgradeChain {
-  readonly current: number;
-  readonly steps: readonly UpgradeStep[];
+/** The first step reads format 1. */
+const steps: readonly UpgradeStep[] = [toFormat2];
+
+export function upgradeDesign(design: Design, format: StoredFormat): Design {
+  if (format.version === currentVersion) return design;
+  const tables = forEachTable((name) =>
+    mapRecords<RecordOf<TableName>>(design[name], (record) => upgradeRecord(name, record, format)),
+  );
+  return { ...design, ...(tables as Pick<Design, TableName>) };
 }
 
-const releasedChain: UpgradeChain = { current: currentVersion, steps: upgradeSteps };
-
-/**
- * Migrates a file from any released version to the current version. Rejects files that aren't designs or have a newer
- * version.
- */
-export function upgradeToCurrent(
-  raw: unknown,
-  chain: UpgradeChain = releasedChain,
-): Result<UnknownRecord, ValidationError> {
-  if (!isPlainRecord(raw))
-    return shapeError([], `The document is ${describeValue(raw)}.`, 'an object with "format": "plimsoll"');
-  if (!Object.hasOwn(raw, "format")) return shapeError([], '"format" is missing.', 'the string "plimsoll"', "format");
-  const format = typeof raw["format"] === "string" ? raw["format"].normalize("NFKC").trim().toLowerCase() : "";
-  if (format !== "plimsoll") {
-    return shapeError(["format"], `"format" is ${describeValue(raw["format"])}.`, 'the string "plimsoll"');
-  }
-  if (!Object.hasOwn(raw, "version")) {
-    return shapeError([], '"version" is missing.', describeVersions(chain), "version");
-  }
-  const rawVersion = raw["version"];
-  // Accept quoted versions such as "1" and "1.0".
-  const version = typeof rawVersion === "string" && /^\d+(?:\.0+)?$/.test(rawVersion) ? Number(rawVersion) : rawVersion;
-  if (typeof version !== "number" || !Number.isSafeInteger(version) || version < 1) {
-    return shapeError(["version"], `"version" is ${describeValue(version)}.`, describeVersions(chain));
-  }
-  if (version > chain.current) {
-    return fail({
-      code: "unsupported-version",
-      path: ["version"],
-      message: `File version ${version} requires a newer release of Plimsoll.`,
-      expected: `version ${chain.current} or earlier`,
+/** Upgrades both sides of a change, so that it applies to the upgraded design in either direction. */
+export function upgradeChange<Diff extends Change>(change: Diff, format: StoredFormat): Diff {
+  if (format.version === currentVersion) return change;
+  const tables = forEachTable((name) => {
+    const upgrade = ({ id, before, after }: RecordChange<RecordOf<TableName>>) => ({
+      id,
+      ...(before && { before: upgradeRecord(name, before, format) }),
+      ...(after && { after: upgradeRecord(name, after, format) }),
     });
-  }
-  let file: UnknownRecord = version === rawVersion && format === raw["format"] ? raw : { ...raw, format, version };
-  for (const step of chain.steps) {
-    if (step.from >= version) file = { ...step.upgrade(file), version: step.from + 1 };
-  }
-  return succeed(file);
+    const table = change[name];
+    return table && { ...table, records: table.records.map(upgrade) };
+  });
+  return { ...change, ...Object.fromEntries(Object.entries(tables).filter(([, table]) => table)) };
 }
 
-function describeVersions(chain: UpgradeChain): string {
-  return chain.current === 1 ? "the number 1" : `an integer from 1 to ${chain.current}`;
+export function upgradeRecord<Name extends TableName>(
+  table: Name,
+  stored: RecordOf<Name>,
+  format: StoredFormat,
+): RecordOf<Name> {
+  if (table === "proposals") return upgradeProposal(stored as Proposal, format) as RecordOf<Name>;
+  const remaining = steps.slice(format.version - 1);
+  return remaining.reduce((record, step) => step[table]?.(record, format.kinds) ?? record, stored);
 }
 
-function shapeError(
-  path: string[],
-  message: string,
-  expected: string,
-  missing?: string,
-): Result<never, ValidationError> {
-  return fail({ code: "shape", path: missing === undefined ? path : [...path, missing], message, expected });
+function upgradeProposal(proposal: Proposal, format: StoredFormat): Proposal {
+  return { ...proposal, change: upgradeChange(proposal.change, format) };
+}
+
+function selectCopiedProduct(node: DesignNode, kinds: KindDirectory): DesignNode {
+  const settings = kinds.upgradeSettings(node);
+  return settings === node.settings ? node : withField(node, "settings", settings);
+}
+
+/** The analysis takes a queue's default visibility timeout from its product. A stored one counts as the user's. */
+function dropGuessedTimeout(node: DesignNode): DesignNode {
+  const key = "visibilityTimeoutMs";
+  if (node.guessed?.[key] === undefined) return node;
+  return { ...node, settings: omit(node.settings ?? {}, key), guessed: omit(node.guessed, key) };
+}
+
+/** The preset "Managed object storage" wrote a capacity that stood for no limit. As a guess, it's replaced. */
+function markPlaceholder(node: DesignNode): DesignNode {
+  const { kind, settings = {}, guessed } = node;
+  const isPlaceholder = settings["concurrency"] === 11_000 && settings["capacityPerSecond"] === 110_000;
+  if (kind !== "object-storage" || guessed === undefined || !isPlaceholder) return node;
+  return { ...node, guessed: { ...guessed, concurrency: "product", capacityPerSecond: "product" } };
+}
+
+/** The IDs that accepting a proposal gives out, such as "decision", "decision-2", and a guest's "decision.g1". */
+const generatedId = /^decision(?:-(?!1\b)[1-9]\d*)*(?:\.g\d+)?$/;
+const isoDate = /^\d{4}-\d{2}-\d{2}$/;
+
+/**
+ * Release 1.1 copied the other proposals' names and notes into the decision that accepted one. Only its ID and date
+ * tell such a decision from one that was written by hand.
+ */
+function markCopiedProposals(decision: Decision): Decision {
+  const { id, date = "", alternatives = [] } = decision;
+  const hasCopies = alternatives.length > 0 && generatedId.test(id) && isoDate.test(date);
+  return hasCopies ? { ...decision, listsProposals: true } : decision;
 }

@@ -4,16 +4,8 @@ import { mapRecords, omit } from "../commands/command-result.ts";
 import type { Decision, Design } from "../document.ts";
 import type { Proposal } from "./proposal.ts";
 
-/** The IDs that accepting a proposal gives out, such as "decision", "decision-2", and a guest's "decision.g1". */
-const generatedId = /^decision(?:-(?!1\b)[1-9]\d*)*(?:\.g\d+)?$/;
-const isoDate = /^\d{4}-\d{2}-\d{2}$/;
-
-/**
- * Release 1.1 copied the other proposals' names and notes into the decision that accepted one. Any other alternative was
- * written in a design file. The copies have no marker, so a written decision with the same form of ID and date counts.
- */
-function hasCopies({ id, date = "", alternatives = [] }: Decision): boolean {
-  return alternatives.length > 0 && generatedId.test(id) && isoDate.test(date);
+function hasCopies({ listsProposals }: Decision): boolean {
+  return listsProposals === true;
 }
 
 /** Returns the names of the proposals that a design's decisions have copies of. */
@@ -34,7 +26,7 @@ export function withoutCopiedProposals(design: Design): Design {
 }
 
 function withoutCopies(decision: Decision): Decision {
-  return hasCopies(decision) ? omit(decision, "alternatives") : decision;
+  return hasCopies(decision) ? omit(omit(decision, "alternatives"), "listsProposals") : decision;
 }
 
 function changedDecisions({ change }: Proposal): readonly Decision[] {

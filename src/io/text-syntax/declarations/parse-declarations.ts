@@ -1,4 +1,4 @@
-import { excluding } from "#src/core/util/collections.ts";
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { noStore } from "../entities/holding-reader.ts";
 import { parseHeldEntities } from "../entities/parse-held-entities.ts";
@@ -28,6 +28,8 @@ export const [noGuesses, noInference] = ["[no guesses]", "[guesses off]"];
 
 /** Marks a block that edits the open design: each declaration replaces the record that has its ID. */
 export const changesOnly = "changes only";
+
+const versionItem = /^format version: ([1-9]\d{0,5})$/;
 
 /** The facts that each arrow states. */
 export const arrowFacts = [
@@ -161,6 +163,7 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
   const declared = new Set<string>();
   const errors: TextError[] = [];
   let isEdit = false;
+  let version = 1;
   /** The statement of each open block, or null if the block uses the rest of the syntax. */
   const blocks: (Pick<Statement, "subject" | "inference"> | null)[] = [];
   const reject = (at: TextRange, message: string, expected: string): string => {
@@ -174,7 +177,17 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
     if (block === undefined) {
       if (!designHeader.test(head)) return null;
       isEdit = items.includes(changesOnly);
-      const { facts, unread } = readItems(excluding(items, [changesOnly]), "design", undefined);
+      const [stated] = items.flatMap((item) => versionItem.exec(item)?.[1] ?? []);
+      // An export without a version is in format 1. An edit is for the design that's open.
+      version = Number(stated ?? (isEdit ? currentVersion : 1));
+      if (version > currentVersion)
+        reject(
+          at,
+          `Format version ${version} requires a newer release of Plimsoll.`,
+          `version ${currentVersion} or earlier`,
+        );
+      const others = items.filter((item) => item !== changesOnly && !versionItem.test(item));
+      const { facts, unread } = readItems(others, "design", undefined);
       const design = { subject: "design", inference: marks.includes(noInference) ? "off" : null } as const;
       statements.push({ ...design, at, names: [], facts, rules: new Map() });
       blocks.push(design);
@@ -235,5 +248,5 @@ export function parseDeclarations(text: string): { declarations?: ParsedDeclarat
   });
   const at = { from: header.index, to: header.index + header[0].length };
   if (blocks.length > 0) reject(at, "The design block is incomplete.", "a closing brace");
-  return { declarations: { at, name, statements, holdings, notes, isEdit, error: errors[0] ?? null }, rest };
+  return { declarations: { at, name, statements, holdings, notes, version, isEdit, error: errors[0] ?? null }, rest };
 }

@@ -3,6 +3,7 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { currentVersion } from "#src/core/design/design-schema.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue, Problem } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { upgradeRecord } from "#src/core/design/file/upgrade-design.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { listedCalls, withListedCalls } from "#src/core/design/route.ts";
@@ -91,11 +92,13 @@ class DeclarationPlanner {
   readonly #between = new Map<string, string[]>();
   /** The records that no statement has updated yet, by table and name, or by their ends. */
   readonly #unmatched: Map<string, { readonly id: string }[]>;
+  readonly #version: number;
   readonly #isEdit: boolean;
   readonly #matchesNames: boolean;
 
-  constructor(before: Design, { statements, holdings, isEdit, matchesNames }: ParsedDeclarations) {
+  constructor(before: Design, { statements, holdings, version, isEdit, matchesNames }: ParsedDeclarations) {
     this.draft = new Draft(before);
+    this.#version = version;
     this.#isEdit = isEdit;
     this.#matchesNames = matchesNames === true;
     for (const table of isEdit ? (["nodes", "journeys"] as const) : []) {
@@ -222,7 +225,8 @@ class DeclarationPlanner {
       }),
       id,
     };
-    this.draft[table].set(id, record as unknown as Unchecked);
+    const format = { version: this.#version, kinds: kindDirectory };
+    this.draft[table].set(id, upgradeRecord(table, record as unknown as Unchecked, format) as Unchecked);
     if (statement.uses) planUses(this.draft, id, statement.uses, ({ at, text }) => this.#rejectUse(at, text));
     if (inference === null || isOutdated) this.uninferred.push([table, id]);
     return id;

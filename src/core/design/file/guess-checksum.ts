@@ -1,0 +1,34 @@
+// A person or a program can change a guessed value in a file, and leave its entry in `guessed`. A checksum of each
+// guess tells the reader so, and inference then never overwrites the new value.
+
+import { checksum } from "#src/core/util/checksum.ts";
+import { withField } from "../commands/command-result.ts";
+import type { JsonValue } from "../document.ts";
+import { confirmGuesses, type Guessable, guessedValues } from "../guesses.ts";
+import { canonicalize } from "./canonical.ts";
+
+interface GuessChecksum {
+  readonly guessChecksum?: string;
+}
+
+/** Six hexadecimal digits miss one edit in 16 million. */
+const digitCount = 6;
+
+export function withGuessChecksum<Item extends Guessable>(record: Item): Item & GuessChecksum {
+  const checksums = Object.entries(guessedValues(record)).map(checksumOf);
+  return checksums.length === 0 ? record : { ...record, guessChecksum: checksums.sort().join(" ") };
+}
+
+/** Confirms the guesses that were edited since the file was written, and removes the checksum. */
+export function confirmEditedGuesses<Item extends Guessable>(stored: Item & GuessChecksum): Item {
+  if (stored.guessChecksum === undefined) return stored;
+  const written = stored.guessChecksum.split(" ");
+  const edited = Object.entries(guessedValues(stored)).filter((guess) => !written.includes(checksumOf(guess)));
+  // A value that was deleted is guessed again.
+  const keys = edited.flatMap(([key, value]) => (value === null ? [] : key));
+  return confirmGuesses(withField(stored, "guessChecksum", undefined), keys);
+}
+
+function checksumOf(guess: readonly [key: string, value: JsonValue]): string {
+  return checksum(JSON.stringify(canonicalize(guess, undefined))).slice(-digitCount);
+}
