@@ -18,25 +18,19 @@ interface SoakOptions {
  * a while.
  */
 function unreliableTransport() {
-  // This avoids `AbortSignal.any`, because Node.js 20 can garbage-collect that signal during a request.
-  const requests: AbortController[] = [];
-  let isDisconnected = false;
+  let connection = new AbortController();
   /** Request bodies sent to the relay, as strings. */
   const bodies: string[] = [];
   const unreliableFetch: typeof fetch = (relayUrl, init = {}) => {
-    if (isDisconnected) return Promise.reject(new TypeError("The connection is down."));
+    if (connection.signal.aborted) return Promise.reject(new TypeError("The connection is down."));
     if (init.body instanceof Uint8Array) bodies.push(Buffer.from(init.body).toString("latin1"));
-    const request = new AbortController();
-    requests.push(request);
-    init.signal?.addEventListener("abort", () => request.abort());
-    // Override `redirect: "error"`, with which Node.js 20 can lose the abort signal.
-    return fetch(relayUrl, { ...init, redirect: "follow", signal: request.signal });
+    const signal = AbortSignal.any([connection.signal, ...(init.signal ? [init.signal] : [])]);
+    return fetch(relayUrl, { ...init, signal });
   };
   async function disconnectFor(ms: number): Promise<void> {
-    isDisconnected = true;
-    for (const request of requests.splice(0)) request.abort();
+    connection.abort();
     await pause(ms);
-    isDisconnected = false;
+    connection = new AbortController();
   }
   return { fetch: unreliableFetch, cutFor: disconnectFor, bodies };
 }

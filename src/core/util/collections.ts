@@ -79,7 +79,7 @@ export function isSubset<Item>(items: readonly Item[], others: readonly Item[]):
 }
 
 export function sameMembers<Item>(first: ReadonlySet<Item>, second: ReadonlySet<Item>): boolean {
-  return first.size === second.size && [...first].every((item) => second.has(item));
+  return first.size === second.size && first.isSubsetOf(second);
 }
 
 /** Compares the values by identity. */

@@ -137,10 +137,6 @@ export function computeStationState(
     rejectedFraction: arrivals > 0 ? Math.min(1, solution.rejectedFraction + solution.abandonedFraction) : 0,
     failureDistribution: failureDistributionOf(solution),
     serviceDistribution,
-    // Pools override these in copies. In Node 20, each copy that adds a field gets its own hidden class.
-    isBounded: false,
-    maxPerSecond: undefined,
-    correlatedWaitDistribution: undefined,
   };
   if (closed === undefined && priorities !== undefined) return withPriorityRanks(state, priorities, demands, load);
   if (closed === undefined) return state;

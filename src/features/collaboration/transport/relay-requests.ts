@@ -87,8 +87,7 @@ export function createRelayClient({ room, ownerSecret }: RoomCredentials, secret
           signal: connection.signal,
         });
         if (body === null || !headers.get("Content-Type")?.startsWith("text/event-stream")) return;
-        // Pass the signal again, because Node 20 drops a request's signal once the request is garbage collected.
-        const reader = body.pipeThrough(new TextDecoderStream(), { signal: connection.signal }).getReader();
+        const reader = body.pipeThrough(new TextDecoderStream()).getReader();
         let buffer = "";
         for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
           clearTimeout(timer);
