@@ -10,7 +10,6 @@ import { formatPath, type Path, quote, toProblem, type ValidationError } from ".
 /** Parsed JSON that can map a path back to its position in the source text. */
 interface ParsedJson {
   readonly value: unknown;
-  readonly extensions: readonly string[];
   /** Returns the one-based line and column of an error. Columns count UTF-16 code units. */
   locate(validationError: Pick<ValidationError, "path" | "atKey">): TextPosition;
 }
@@ -56,7 +55,6 @@ export function parseJsonText(source: string, bounds: TextLimits = limits): Resu
   if (problems.length > 0) return fail(problems);
   return succeed({
     value: strict === null ? getNodeValue(tree()) : strict.parsed,
-    extensions: [],
     locate: (validationError) => positionAt(offsetOf(tree(), validationError)),
   });
 }

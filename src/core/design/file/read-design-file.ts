@@ -1,5 +1,4 @@
 import { definedFields, indexById } from "#src/core/util/collections.ts";
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { required } from "#src/core/util/required.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { metadataField } from "../design-metadata.ts";
@@ -42,7 +41,7 @@ export type DesignReadResult =
 export function readDesignFile(text: string, kinds: KindDirectory, bounds: ReadLimits = limits): DesignReadResult {
   const parsed = parseJsonText(text, bounds);
   if (!parsed.ok) return parsed;
-  const { value, extensions, locate } = parsed.value;
+  const { value, locate } = parsed.value;
   const result = readValue(value, kinds, bounds);
   if (!result.ok) {
     const problems = result.problem.map((error): Problem => ({ ...toFileProblem(error), ...locate(error) }));
@@ -52,10 +51,7 @@ export function readDesignFile(text: string, kinds: KindDirectory, bounds: ReadL
   const locatedWarnings = notes.map(
     (warning): ParseWarning => ({ path: formatPath(warning.path), message: warning.message, ...locate(warning) }),
   );
-  const syntaxWarnings =
-    extensions.length === 0 ? [] : [{ path: "$", message: `Accepted nonstandard JSON: ${joinWithAnd(extensions)}.` }];
-  const all = [...syntaxWarnings, ...locatedWarnings];
-  return all.length === 0 ? succeed(design) : { ...succeed(design), notes: all };
+  return locatedWarnings.length === 0 ? succeed(design) : { ...succeed(design), notes: locatedWarnings };
 }
 
 /**
