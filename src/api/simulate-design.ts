@@ -36,7 +36,6 @@ export async function simulateDesign(
   const seconds = options.seconds ?? unwrapOrThrow(defaultRunSeconds(design, catalog, { ...runOptions, replications }));
   const planned = unwrapOrThrow(planDesignRun(design, catalog, { ...runOptions, seconds, tracedRequests: 0 }));
   const run = new SimulationRun(planned.plan, replications);
-  const startMs = performance.now();
   while (!advance(run)) {
     const { done, events, expectedEvents } = run.progress;
     if (expectedEvents > maxSimulationEvents) {
@@ -50,9 +49,7 @@ export async function simulateDesign(
     await new Promise((resolve) => setImmediate(resolve));
     signal?.throwIfAborted();
   }
-  const elapsedMs = performance.now() - startMs;
-  const { events } = run.progress;
-  return reportDesignRun(planned, run.result, elapsedMs > 0 ? Math.round((events * 1000) / elapsedMs) : null);
+  return reportDesignRun(planned, run.result);
 }
 
 /** A scenario that never had effects is a healthy run to compare others with. A simulation has no check to mislead. */

@@ -28,7 +28,7 @@ describe("design availability, compared with manual calculations", () => {
         ["a", "b"],
       ],
     );
-    const { report, journey } = reportOf(text);
+    const { journey } = reportOf(text);
     const down = 1 - 0.99 * 0.999;
     expect(journey().availability).toBeCloseTo(1 - down, 14);
     expect(journey().downtimeMinutesPerYear / (down * 525_960)).toBeCloseTo(1, 12);
@@ -41,11 +41,6 @@ describe("design availability, compared with manual calculations", () => {
       ["a", 0.01],
       ["b", 0.001],
     ]);
-    const [a, b] = ["a", "b"].map((id) => report.nodes.find((node) => node.id === id)?.importance);
-    expect(a?.birnbaum).toBeCloseTo(0.999, 12);
-    expect(b?.criticality).toBeCloseTo((0.001 * 0.99) / down, 12);
-    expect(a?.riskAchievementWorth).toBeCloseTo(1 / down, 9);
-    expect(a?.riskReductionWorth).toBeCloseTo(down / 0.001, 9);
   });
 
   it("predicts the gain from one more instance that the report of the larger design shows", () => {

@@ -15,7 +15,7 @@ function failuresOf(structure: StructureFunction, down: readonly number[]): Syst
     down.map((unavailability) => ({ unavailability, failuresPerHour: 0 })),
     { order: [...down.keys()], maxNodes: 2 ** 18 },
   );
-  if (!result.ok) throw new Error(`More than ${result.problem.maxNodes} nodes`);
+  if (!result.ok) throw new Error("The decision diagram is too large");
   return result.value;
 }
 

@@ -6,12 +6,11 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 
-function sharedFields({ outages, nodes, journeys, ...others }: AnalysisReport) {
+function sharedFields({ outages, journeys, ...others }: AnalysisReport) {
   return {
     ...others,
     singlePoints: outages.singlePoints,
     requestAvailability: outages.requestAvailability,
-    nodes: nodes.map((node) => ({ ...node, importance: null })),
     journeys: journeys.map((journey) => ({ ...journey, latencyMs: { ...journey.latencyMs, p999: null } })),
   };
 }

@@ -69,7 +69,6 @@ describe("hit ratio with a TTL", () => {
     const solved = cacheOf(chain([content]));
     const configured = cacheOf(chain([{ ...content, readsPerSecond: 1000 }]));
     expect(solved.hitRatio).toBe(configured.hitRatio);
-    expect(solved.weighedReadsPerSecond).toBeCloseTo(1000, 9);
     // A key with popularity p gets r = 500p reads per TTL, so the hit ratio is Σ p·r / (1 + r).
     const weights = Array.from({ length: 1000 }, (_, rank) => (rank + 1) ** -0.9);
     const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -89,22 +88,19 @@ describe("hit ratio with a TTL", () => {
   it("uses the upstream cache's miss rate for a second-level cache", () => {
     const text = chain([cacheSettings(1000, 0.9, 100), cacheSettings(1000, 0.9, 1000, { ttlMs: 500 })]);
     const second = cacheOf(text, "cache-2");
-    expect(second.weighedReadsPerSecond).toBeCloseTo(1000 * (1 - cacheOf(text).hitRatio), 6);
+    const readsPerSecond = 1000 * (1 - cacheOf(text).hitRatio);
+    const configured = chain([cacheSettings(1000, 0.9, 100), { ...content, readsPerSecond }]);
+    expect(second.hitRatio).toBeCloseTo(cacheOf(configured, "cache-2").hitRatio, 6);
     expect(second.hitRatio).toBeLessThan(cacheOf(chain([content])).hitRatio);
-  });
-
-  it("has no reference read rate if there are no reads", () => {
-    expect(cacheOf(chain([content], { ratePerSecond: 0 })).weighedReadsPerSecond).toBeNull();
   });
 });
 
 describe("chained caches", () => {
   const near = cacheSettings(10_000, 0.8, 100);
 
-  it("send the first cache's misses to the second, whose report names the first", () => {
+  it("send the first cache's misses to the second", () => {
     const text = chain([near, cacheSettings(10_000, 0.8, 1000)]);
     const [first, second] = [cacheOf(text), cacheOf(text, "cache-2")];
-    expect(second.behind).toEqual(["cache-1"]);
     expect(second.readsPerSecond).toBeCloseTo(first.missPerSecond, 8);
     // Alone, the second cache would hit 43.666% of requests. The two caches together can't beat one of their combined
     // size.
@@ -119,11 +115,10 @@ describe("chained caches", () => {
     expect(cacheOf(chain([near, near]), "cache-2").hitRatio).toBeLessThan(0.02);
   });
 
-  it("are independent if their keys differ, and the report names the upstream cache", () => {
+  it("are independent if their keys differ", () => {
     const text = chain([near, cacheSettings(20_000, 0.8, 1000)]);
     const second = cacheOf(text, "cache-2");
     expect(second.hitRatio).toBe(cacheOf(chain([cacheSettings(20_000, 0.8, 1000)])).hitRatio);
-    expect(second).toMatchObject({ behind: [], independentOf: ["cache-1"] });
   });
 
   it("are detected across a load balancer and a service, from a CDN to a cache-aside cache", () => {
@@ -150,13 +145,11 @@ describe("chained caches", () => {
     expect(reportOf(text).node("db").arrivalsPerSecond).toBeCloseTo(reportOf(direct).node("db").arrivalsPerSecond, 8);
     // A path that bypasses the CDN adds requests that the CDN hasn't filtered.
     const bypassed: DesignText = { ...text, edges: [...text.edges, ["client", "lb"]] };
-    expect(cacheOf(bypassed, "redis").behind).toEqual([]);
     expect(cacheOf(bypassed, "redis").hitRatio).toBeCloseTo(0.43666, 5);
   });
 
   it("pass each level's misses to the next in a chain of three", () => {
     const text = chain([cacheSettings(1000, 1, 10), cacheSettings(1000, 1, 50), cacheSettings(1000, 1, 200)]);
-    expect(cacheOf(text, "cache-3").behind).toEqual(["cache-1", "cache-2"]);
     const alone = cacheOf(chain([cacheSettings(1000, 1, 200)])).hitRatio;
     expect(cacheOf(text, "cache-3").hitRatio).toBeLessThan(alone);
   });

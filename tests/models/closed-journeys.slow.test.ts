@@ -41,7 +41,7 @@ describe("a closed journey in a design file", () => {
     const [journey] = peak.journeys;
     expect(journey?.closed).toMatchObject({ users: 20, thinkTimeMs: 500 });
     expect(journey?.closed?.bounds?.saturationUsers).toBeCloseTo(27.5, 6);
-    expect(journey?.closed?.bounds?.asymptotic.throughputPerSecond.most).toBeCloseTo(20 / 0.55, 6);
+    expect(journey?.closed?.bounds?.maxPerSecond).toBeCloseTo(20 / 0.55, 6);
     expect(journey?.maxPerSecond).toBeCloseTo(50, 6);
     const beyond = reportOf(text, { load: 5 }).report;
     expect(beyond.nodes.some(({ saturated }) => saturated)).toBe(false);
@@ -201,8 +201,7 @@ describe("a random closed network", () => {
           if (journey === undefined || journey.distribution === null)
             throw new Error("A closed journey must always have a latency distribution");
           const rate = journey.offeredPerSecond;
-          const upperBound =
-            closedJourneyBounds(prepared.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
+          const upperBound = closedJourneyBounds(prepared.value, 0, load)?.maxPerSecond ?? Number.NaN;
           expect(rate).toBeLessThanOrEqual(upperBound * (1 + 1e-6));
           expect(rate).toBeGreaterThanOrEqual(previousRate * (1 - 1e-6));
           // A user with no think time and an instant response still waits `MIN_CYCLE_MS` between requests.

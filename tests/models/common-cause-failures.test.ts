@@ -48,9 +48,8 @@ describe("two separate replicas behind a load balancer", () => {
     expect(singlePoints).toEqual([]);
   });
 
-  it("each account for all downtime, and one more instance saves the predicted downtime", () => {
-    const { node, report } = reportOf(text);
-    expectNear(node("b").importance?.criticality, 1);
+  it("save the predicted downtime with one more instance", () => {
+    const { report } = reportOf(text);
     const saved = unavailability(text) - unavailability(balanced(two({ ...machine, instances: 2 }, machine)));
     const predicted = report.outages.improvements.find((improvement) => improvement.node === "a");
     expectNear(predicted?.downtimeSavedMinutesPerYear, saved * 525_960);

@@ -49,7 +49,7 @@ describe("a dead-letter queue", () => {
     if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
     const run = new SimulationRun(planned.value.plan, 1);
     while (!run.advance(100_000));
-    const { report } = reportDesignRun(planned.value, run.result, null);
+    const { report } = reportDesignRun(planned.value, run.result);
     const arrivals = new Map(report.nodes.map(({ id, arrivalsPerSecond }) => [id, arrivalsPerSecond]));
     for (const [id, expected] of [
       ["gate", 175],

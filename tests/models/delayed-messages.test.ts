@@ -31,14 +31,14 @@ function simulate(text: DesignText) {
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(100_000));
-  return reportDesignRun(planned.value, run.result, null).report;
+  return reportDesignRun(planned.value, run.result).report;
 }
 
 test("a message with a 3 s delivery delay completes 3 s later, is delivered once, and doesn't block the sender", () => {
   const report = simulate(delayed);
   const worker = report.nodes.find(({ id }) => id === "w");
   // Constant service times at 5% utilization add 0.26 ms of queueing delay.
-  expect(Math.abs((worker?.messages?.ageMs?.mean?.value ?? 0) - 3010.3)).toBeLessThan(0.5);
+  expect(Math.abs((worker?.messages?.meanAgeMs.value ?? 0) - 3010.3)).toBeLessThan(0.5);
   expect(worker?.messages?.redeliveredPerSecond).toBe(0);
   expect(report.journeys[0]?.latencyMs.mean?.value).toBeLessThan(50);
 

@@ -36,7 +36,7 @@ export function entitySketch(text: string, down?: string) {
       if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
       const run = new SimulationRun(planned.value.plan, 1);
       while (!run.advance(1_000_000));
-      return simulationReport(planned.value, run.result, 0);
+      return simulationReport(planned.value, run.result);
     },
   };
 }

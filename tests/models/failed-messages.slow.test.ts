@@ -29,7 +29,7 @@ function simulate(design: Design, seconds: number, effect?: ScenarioEffect, load
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(1_000_000));
-  return reportDesignRun(planned.value, run.result, null).report;
+  return reportDesignRun(planned.value, run.result).report;
 }
 
 function answer(design: Design, effect: ScenarioEffect, load = 1) {

@@ -172,7 +172,6 @@ describe("backlogs", () => {
     const fast = node("w1").backlog;
     expect(fast?.outageMinute.backlog).toBeCloseTo(7200, 9);
     expect(fast?.outageMinute.drainMs).toBeCloseTo((7200 / 80) * 1000, 6);
-    expect(fast?.outageMinute.longestWaitMs).toBeCloseTo(36_000, 6);
     expect(fast?.losesAfterMs).toBeNull();
     expect(fast?.losesAfterOutageMs).toBeCloseTo(30_000, 6);
   });
@@ -256,7 +255,6 @@ describe("autoscaling", () => {
     expect(scaling).toMatchObject({ instances: 3, reactionMs: 30_000, doubling: { instances: 6 } });
     expect(scaling?.doubling.backlog).toBeCloseTo(3000, 6);
     expect(scaling?.doubling.drainMs).toBeCloseTo(15_000, 6);
-    expect(scaling?.doubling.longestWaitMs).toBeCloseTo(5000, 6);
   });
 
   it("divides a stream's partitions among the running instances", () => {

@@ -25,7 +25,7 @@ function underPartition(call: object, seconds: number) {
   if (!run.ok) throw new Error(JSON.stringify(run.problem));
   const simulation = new SimulationRun(run.value.plan, 4);
   while (!simulation.advance(1e6));
-  const { rows } = reportDesignRun(run.value, simulation.result, null).comparison;
+  const { rows } = reportDesignRun(run.value, simulation.result).comparison;
   return (metric: string) => {
     const row = rows.find((candidate) => candidate.part.id === "j" && candidate.figure === metric);
     return [row?.theory ?? Number.NaN, row?.measured.value ?? Number.NaN] as const;

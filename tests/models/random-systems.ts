@@ -65,17 +65,6 @@ export function findRandomSystemMismatches(seed: number, count: number): readonl
     0,
   );
   compare("failures per hour", system.failuresPerHour, frequency);
-  enumerated.birnbaum.forEach((_, component) => {
-    const { riskReductionWorth } = system.importance(component);
-    const without = unavailability.map((down, each) => (each === component ? 0 : down));
-    if (component >= 3 || enumerated.probability === 0) return;
-    const remaining = enumerateSystemStates(dualOf(structure), without).probability;
-    compare(
-      `risk reduction worth of ${component}`,
-      riskReductionWorth ?? 0,
-      remaining === 0 ? 0 : enumerated.probability / remaining,
-    );
-  });
   const found = [...system.mostProbableCutSets()];
   const bits = found.map(({ components }) => components.reduce((sum, component) => sum | (1 << component), 0));
   const sorted = [...bits].sort((first, second) => first - second);

@@ -40,7 +40,7 @@ function simulatedMs(text: DesignText, outageMs: number, seconds: number): numbe
   if (!run.ok) throw new Error(JSON.stringify(run.problem));
   const simulation = new SimulationRun(run.value.plan, 1);
   while (!simulation.advance(1e6));
-  const { series } = simulationReport(run.value, simulation.result, null);
+  const { series } = simulationReport(run.value, simulation.result);
   const recovered = series.find(
     ({ second, nodes }) =>
       second > (OUTAGE_START_MS + outageMs) / 1000 &&

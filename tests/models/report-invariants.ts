@@ -73,7 +73,7 @@ function closedJourneyViolations(journey: SolverJourney): readonly string[] {
   const { id, closed, latencyMs, errorRate } = journey;
   if (closed === null || errorRate === null) return [];
   const { users, thinkTimeMs, throughputPerSecond, bounds } = closed;
-  const upperBound = bounds?.asymptotic.throughputPerSecond.most ?? Number.POSITIVE_INFINITY;
+  const upperBound = bounds?.maxPerSecond ?? Number.POSITIVE_INFINITY;
   const cycleMs = thinkTimeMs + (latencyMs.mean ?? Number.NaN);
   return [
     // Failed requests finish sooner, so the bounds apply only if there are no errors.

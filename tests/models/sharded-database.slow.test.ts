@@ -97,7 +97,7 @@ describe("replicas per shard", () => {
     }
     expectNear(run.edge("db/replication").callsPerSecond, 400, 0.03);
     expectNear(run.journey("read").latencyMs.mean.value, journey("read").latencyMs.mean, 0.06);
-    expectNear(run.node("db/replicas").copies?.lagMs.mean.value, report.data.replicas[0]?.lagMs.mean, 0.06);
+    expectNear(run.node("db/replicas").replicationLagMs?.value, report.data.replicas[0]?.lagMs.mean, 0.06);
   });
 
   it("serve a shard's reads while its primary is down", () => {

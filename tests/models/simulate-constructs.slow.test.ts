@@ -17,7 +17,7 @@ function simulated(text: DesignText, load: number) {
   const { result } = run;
   const traces = result.records.flatMap((record) => record.traces);
   return {
-    ...reportDesignRun(planned.value, result, null),
+    ...reportDesignRun(planned.value, result),
     traces: traces.map((trace) => simulatedTrace(planned.value.compiled, trace)),
   };
 }

@@ -44,7 +44,7 @@ function simulate(text: DesignText, options: Partial<DesignRunOptions> = {}) {
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(1_000_000));
-  return reportDesignRun(planned.value, run.result, null);
+  return reportDesignRun(planned.value, run.result);
 }
 
 function oneService(settings: object, ratePerSecond: number): DesignText {
@@ -52,10 +52,9 @@ function oneService(settings: object, ratePerSecond: number): DesignText {
 }
 
 describe("a simulation with a what-if", () => {
-  it("applies the what-if to the run, the report, and the analytic comparison", () => {
+  it("applies the what-if to the run and the analytic comparison", () => {
     const { report, comparison } = simulate(shop, { whatIf: cacheOutage, load: 0.4, seconds: 50 });
     expectNear(named(report.nodes, "db").arrivalsPerSecond, 400, tolerance);
-    expect(report.whatIf).toEqual(cacheOutage);
     const utilization = comparison.rows.find(({ part, figure }) => part.id === "db" && figure === "utilization");
     expectNear(utilization?.theory, 0.8);
   });

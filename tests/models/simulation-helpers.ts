@@ -16,7 +16,7 @@ export function simulated(
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(1_000_000));
-  const report = simulationReport(planned.value, run.result, 0);
+  const report = simulationReport(planned.value, run.result);
   return {
     report,
     node: (id: string) => named(report.nodes, id),

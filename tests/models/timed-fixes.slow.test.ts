@@ -246,7 +246,7 @@ test.each(
   if (!planned.ok || !timed.ok) throw new Error("The outage is invalid.");
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(1_000_000));
-  const simulated = Number(reportDesignRun(planned.value, run.result, null).report.journeys[0]?.errorRate);
+  const simulated = Number(reportDesignRun(planned.value, run.result).report.journeys[0]?.errorRate);
   const predicted = Number(timed.value.impact.failedRequests) / 12_000;
   expect(Math.abs(predicted - simulated)).toBeLessThan(retries === 0 ? 0.03 : 0.11);
 });

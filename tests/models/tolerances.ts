@@ -61,5 +61,5 @@ export const stationTolerances = {
     mean: exact,
     published: within(13, "a single server, because the parameters are fitted to many servers"),
   },
-  "hash ring": { spread: toTable(0.6), largest: within(1.8, "") },
+  "hash ring": { largest: within(4.5, "one virtual node per target") },
 } as const satisfies Record<string, Record<string, Tolerance>>;

@@ -36,7 +36,7 @@ function simulated(design: Design): ReadonlyMap<string, SimulatedJourney> | null
     if (run.progress.events > MAX_EVENTS) return null;
     run.advance(Number.POSITIVE_INFINITY, MAX_EVENTS / 10);
   }
-  const report = simulationReport(planned.value, run.result, null);
+  const report = simulationReport(planned.value, run.result);
   return new Map(report.journeys.map((journey) => [journey.id, journey]));
 }
 

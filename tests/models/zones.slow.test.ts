@@ -173,7 +173,7 @@ describe("a zone outage", () => {
     if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
     const run = new SimulationRun(planned.value.plan, 1);
     while (!run.advance(1_000_000));
-    const { errorRate } = named(reportDesignRun(planned.value, run.result, null).report.journeys, "j");
+    const { errorRate } = named(reportDesignRun(planned.value, run.result).report.journeys, "j");
     // Four standard errors of 1,000 requests.
     expect(Math.abs(errorRate - failed)).toBeLessThanOrEqual(4 * Math.sqrt((failed * (1 - failed)) / 1000));
   });

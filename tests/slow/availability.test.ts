@@ -34,7 +34,7 @@ function checkFaultTrees(treeFolder: string): void {
       const componentRates = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
       // The system is up unless the fault tree's root failure (top event) has occurred.
       const result = SystemFailures.of(dualOf(tree.top), componentRates, { maxNodes: 2 ** 20 });
-      if (!result.ok) throw new Error(`More than ${result.problem.maxNodes} nodes`);
+      if (!result.ok) throw new Error("The decision diagram is too large");
       const system = result.value;
       expect(Number(system.unavailability.toPrecision(6))).toBe(row.top);
       expect(system.cutSetCount()).toBe(row.minimalCutSets);

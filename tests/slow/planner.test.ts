@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/analysis/compile/analyze.ts";
 import type { InstancePlan, PlanOptions } from "#src/analysis/planning/instances/instance-plan.ts";
-import { computeInstancePlan } from "#src/analysis/planning/instances/plan-instances.ts";
+import { computeInstancePlan, planInstances } from "#src/analysis/planning/instances/plan-instances.ts";
 import { updateNode } from "#src/analysis/remedies/graph-edits.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
@@ -88,8 +88,8 @@ describe("planning for capacity", () => {
       },
     ]);
     // An instance with 4 vCPUs and 16 GB costs $0.192/hour.
-    expect(plan.before).toMatchObject({ instances: 1, maxLoad: 0.4, targetsMet: 0, monthlyCost: 140.16 });
-    expect(plan.after).toMatchObject({ instances: 4, maxLoad: 1.6, targetsMet: 0, monthlyCost: 560.64 });
+    expect(plan.before).toMatchObject({ instances: 1, maxLoad: 0.4, monthlyCost: 140.16 });
+    expect(plan.after).toMatchObject({ instances: 4, maxLoad: 1.6, monthlyCost: 560.64 });
     expect([plan.before.verdict.passed, plan.after.verdict.passed]).toEqual([false, true]);
     // Three instances would serve the load, but not with one of them down.
     expect(planOf(design, { headroom: 0 }).changes).toMatchObject([{ to: 4, because: { of: "limit" } }]);
@@ -111,7 +111,7 @@ describe("planning for capacity", () => {
       ["api", 572],
       ["store", 115],
     ]);
-    expect(plan.evaluations).toBeLessThan(30);
+    expect([...planInstances(design, catalog)].length).toBeLessThan(30);
   });
 
   it("sizes a blocking service by its total blocking time", () => {

@@ -51,7 +51,7 @@ function simulateOutage(design: Design, load: number, effects: readonly Scenario
   const plan = { ...planned.plan, model: { ...model, journeys, calls } };
   const run = new SimulationRun(plan, 1);
   while (!run.advance(1_000_000));
-  return simulationReport({ ...planned, plan }, run.result, 0).journeys;
+  return simulationReport({ ...planned, plan }, run.result).journeys;
 }
 
 function analyze(design: Design) {

@@ -30,7 +30,6 @@ export function journeyPoint(id: string, overrides: Partial<JourneyPoint> = {}):
     completedPerSecond: 1000,
     slowPerSecond: 0,
     failedPerSecond: 0,
-    failedPerSecondByCause: {},
     latencyMs: { mean: 5, p50: 4, p99: 20 },
     ...overrides,
   };

@@ -38,7 +38,6 @@ export function requiredVolume(requirements: Requirements): VolumeReport | null 
   const writesPerSecond = ratePerSecond(recordsPerDay);
   return {
     bytesPerDay: perDay,
-    writesPerSecond,
     ingestBitsPerSecond: bandwidthBitsPerSecond(writesPerSecond, recordBytes),
     copies: replicaCount,
     retentionDays: retentionDays ?? null,

@@ -1,7 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LimiterPolicy } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
-import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";
 import type { BacklogReport, DataReport } from "./data-report.ts";
@@ -135,8 +134,6 @@ export interface JourneyReport extends JourneyOutageReport {
   readonly paths: readonly {
     readonly nodes: readonly string[];
     readonly share: number;
-    /** Marks a final entry that combines all unlisted paths. Its `nodes` are the start that those paths share. */
-    readonly isRest?: true;
     readonly latencyMs: Percentiles;
   }[];
   /** Set only in the editor. */
@@ -161,8 +158,6 @@ export interface ServiceReport extends Omit<JourneyReport, "services"> {
 
 export interface NodeReport extends NodeDemand {
   readonly id: string;
-  /** Read rate, set only for a database's replicas. Their arrival rate also counts each write once per replica. */
-  readonly readsPerSecond?: number;
   /** Assumes that its dependencies respond normally. Null if unlimited. */
   readonly capacityPerSecond: number | null;
   /** Capacity divided by demand. */
@@ -203,8 +198,6 @@ export interface NodeReport extends NodeDemand {
   readonly failsOver: boolean;
   /** The basis of `availability`: an SLA, MTBF and MTTR, or a type that never fails. */
   readonly availabilityFrom: "service-level" | "failures-and-repairs" | "definition";
-  /** How much this node affects the design's availability. Null if the design is too large to compute exactly. */
-  readonly importance: ImportanceMeasures | null;
   /** Known monthly cost in US dollars, excluding data transfer. 0 if free, and null if no price is known. */
   readonly monthlyCost: number | null;
   /** Absent if the node serves no requests. */
@@ -247,11 +240,6 @@ export interface CacheReport {
   readonly hitRatioFrom: "settings" | "content";
   readonly readsPerSecond: number;
   readonly missPerSecond: number;
-  /** The read rate used to compute the TTL's effect on the hit ratio. */
-  readonly weighedReadsPerSecond: number | null;
-  /** Upstream caches whose misses reach this cache. `independentOf` lists those that may store different keys. */
-  readonly behind: readonly string[];
-  readonly independentOf: readonly string[];
   /** Time until a cached object is evicted. Null if it's unknown or memory never forces an eviction. */
   readonly characteristicTimeMs: number | null;
   /** Factor by which origin reads increase while the cache is cold. Null if nothing ever misses. */

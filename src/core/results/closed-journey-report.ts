@@ -6,9 +6,6 @@ export interface ClosedJourneyReport {
   readonly thinkTimeMs: number;
   /** Requests per second, including failed ones: users / (pause between requests + response time). */
   readonly throughputPerSecond: number;
-  /**
-   * Best- and worst-case throughput and latency, however processing times vary, if no request fails. The lower bounds
-   * assume that no other journey runs. Null if a request might never end.
-   */
+  /** They apply if no request fails. Null if a request might never end. */
   readonly bounds: ClosedBounds | null;
 }

@@ -99,11 +99,10 @@ export interface BacklogReport {
   readonly receivedPerSecond?: number;
   /** The node whose spare capacity or rate limit sets the drain rate, unless the consumer's own servers do. */
   readonly limitedBy?: string;
-  /** The backlog after a one-minute consumer outage, its drain time, and the longest wait. */
+  /** The backlog after a one-minute consumer outage, and its drain time. */
   readonly outageMinute: {
     readonly backlog: number;
     readonly drainMs: number | null;
-    readonly longestWaitMs: number | null;
   };
   /** The effect of a partition rebalance. Null if the broker doesn't rebalance. */
   readonly rebalance: { readonly pauseMs: number; readonly backlog: number; readonly drainMs: number | null } | null;
@@ -125,7 +124,6 @@ export interface AutoscalingReport {
   readonly node: string;
   readonly minInstances: number;
   readonly maxInstances: number;
-  readonly targetUtilization: number;
   readonly instances: number;
   /** Time from a load increase until new instances serve traffic. */
   readonly reactionMs: number;
@@ -134,13 +132,11 @@ export interface AutoscalingReport {
     readonly instances: number;
     readonly backlog: number;
     readonly drainMs: number | null;
-    readonly longestWaitMs: number;
   };
 }
 
 export interface VolumeReport {
   readonly bytesPerDay: number;
-  readonly writesPerSecond: number;
   readonly ingestBitsPerSecond: number;
   readonly copies: number;
   readonly retentionDays: number | null;

@@ -16,6 +16,6 @@ export interface JourneyHeadline extends Omit<JourneyReport, JourneyDetail | "la
   readonly services?: readonly (JourneyHeadline & { readonly node: string })[];
 }
 
-type Redundancy = "units" | "unitsNeeded" | "partitions" | "failsOver" | "availabilityFrom" | "importance";
+type Redundancy = "units" | "unitsNeeded" | "partitions" | "failsOver" | "availabilityFrom";
 
 export type NodeHeadline = Omit<NodeReport, Redundancy | "waitMs" | "residenceMs">;

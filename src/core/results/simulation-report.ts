@@ -1,4 +1,3 @@
-import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { JourneyOutcome } from "#src/core/engine/model/journey-outcome.ts";
 import type { FailureCause, SimulationLogEvent, TraceSpan } from "#src/core/engine/simulation/replication-record.ts";
 import type { Measured } from "#src/core/engine/simulation/results/pooled-records.ts";
@@ -26,16 +25,12 @@ export type ByCause = Readonly<Partial<Record<FailureCause, number>>>;
 
 /** Simulation results, keyed by design IDs. Rates are means across runs. */
 export interface SimulationReport {
-  readonly format: "plimsoll-simulation";
-  readonly version: 1;
   readonly load: number;
   readonly seed: number;
   /** Simulated seconds measured per run, after the warm-up. */
   readonly seconds: number;
   readonly replications: number;
   readonly scenario: string | null;
-  /** The editor's what-if during the run. Absent if there was none. */
-  readonly whatIf?: readonly ScenarioEffect[];
   readonly warmUp: WarmUpReport;
   /** Absent if no run collapsed. */
   readonly collapse?: CollapseReport;
@@ -45,8 +40,6 @@ export interface SimulationReport {
   readonly edges: readonly SimulatedEdge[];
   /** Total events across all runs, including warm-up. */
   readonly events: number;
-  /** Wall-clock speed, which is the only nondeterministic value. Null if the run wasn't timed. */
-  readonly eventsPerSecond: number | null;
   /** Simulated seconds per time series point. It's 1 for runs of up to one hour. */
   readonly secondsPerPoint: number;
   /** One point per `secondsPerPoint` of simulated time, including warm-up, averaged across runs. */
@@ -119,14 +112,6 @@ export interface SimulatedJourney {
   readonly latencyMs: MeasuredPercentiles;
   /** Mean growth per second in the number of in-flight requests. Well above 0 if a backlog is growing. */
   readonly backlogGrowthPerSecond: number;
-  readonly targets: readonly {
-    readonly percentile: number;
-    readonly ms: number;
-    readonly actualMs: Measured;
-    /** Whether the SLO is met. Null if its target is within the confidence interval, or if there's no interval. */
-    readonly met: boolean | null;
-  }[];
-  readonly observations: number;
   readonly intervals: HalfWidths<"offeredPerSecond" | "completedPerSecond" | "errorRate">;
 }
 
@@ -145,30 +130,19 @@ export interface SimulatedNode {
   readonly residenceMs: MeanAndP99;
   /** Requests that were rejected, failed, or timed out at this node. */
   readonly rejectedPerSecond: number;
-  readonly rejectedPerSecondByCause: ByCause;
   /** The portion of `rejectedPerSecond` that timed out in the queue. */
   readonly abandonedPerSecond: number;
   readonly cache: {
     readonly hitRatio: number | null;
-    readonly hitsPerSecond: number;
-    readonly missPerSecond: number;
-    readonly coalescedPerSecond: number;
     readonly halfWidth95: number | null;
   } | null;
-  /** Set only for nodes that serve reads from a replica. */
-  readonly copies: {
-    readonly readsPerSecond: number;
-    readonly staleReadShare: number | null;
-    readonly lagMs: MeanAndP99;
-    /** Acknowledged writes lost in failovers, averaged across runs. */
-    readonly lostWrites: number;
-  } | null;
+  /** Set only for a replica. */
+  readonly replicationLagMs: Measured | null;
   /** Message metrics, set only for consumers and brokers. */
   readonly messages: {
-    readonly ageMs: MeanAndP99;
+    readonly meanAgeMs: Measured;
     readonly redeliveredPerSecond: number;
     readonly deadLetteredPerSecond: number;
-    readonly expiredPerSecond: number;
   } | null;
   readonly rateLimit: { readonly askedPerSecond: number; readonly passedPerSecond: number } | null;
   readonly intervals: HalfWidths<
@@ -180,27 +154,9 @@ export interface SimulatedEdge {
   readonly id: string;
   /** Counts all attempts, as the analysis does: first calls, retries, and hedges. */
   readonly callsPerSecond: number;
-  readonly retriesPerSecond: number;
-  readonly timeoutsPerSecond: number;
-  readonly hedgesPerSecond: number;
-  /** Retries suppressed by an exhausted retry budget. */
-  readonly heldBackPerSecond: number;
-  readonly circuitBreaker: {
-    readonly refusedPerSecond: number;
-    /** Fraction of time in the open state, averaged across the edge's breakers. */
-    readonly openShare: number;
-    /** Total number of times that the edge's breakers opened, averaged across runs. */
-    readonly opened: number;
-  } | null;
-  readonly connections: SimulatedEdgeResource | null;
-  readonly link: SimulatedEdgeResource | null;
+  /** Null if the edge has no connection pool that can queue. */
+  readonly connections: { readonly utilization: number } | null;
   readonly intervals: HalfWidths<"callsPerSecond">;
-}
-
-export interface SimulatedEdgeResource {
-  readonly utilization: number;
-  readonly queueLength: number;
-  readonly meanWaitMs: number | null;
 }
 
 /** Metrics for one interval of `secondsPerPoint` simulated seconds. */
@@ -216,7 +172,6 @@ export interface SeriesPoint {
     /** The completed requests that waited in a backlog. */
     readonly slowPerSecond: number;
     readonly failedPerSecond: number;
-    readonly failedPerSecondByCause: ByCause;
     /** Latency of requests that completed in this interval. Null if none did. */
     readonly latencyMs: { readonly mean: number | null; readonly p50: number | null; readonly p99: number | null };
   }[];

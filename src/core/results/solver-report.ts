@@ -28,12 +28,6 @@ export interface SolverNode extends NodeReport {
   readonly unclippedUtilization: number;
   /** Whether the node's servers, or an outgoing edge's connection pool or bandwidth, are saturated. */
   readonly saturated: boolean;
-  /** Set if demand exceeds the rate limit. */
-  readonly exceedsRateLimit?: true;
-  /** Set if that limit fails a consumer's messages, which then pile up or run out of attempts. */
-  readonly failsMessages?: true;
-  /** Set if another component is blocked by this one. */
-  readonly blocksCallers?: true;
 }
 
 /** Every report has these fields at run time. `tests/architecture/one-result.test.ts` limits who can ask for them. */

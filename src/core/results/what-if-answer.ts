@@ -155,6 +155,6 @@ export interface HarmfulFailure extends OutcomeChange {
   readonly effects: readonly ScenarioEffect[];
   readonly timesPerYear: number;
   /** Most failed requests first. Empty if the harm is that the design never recovers from a failover. */
-  readonly journeys: readonly (OutcomeChange & { readonly id: string; readonly missesLatencySlo: boolean })[];
+  readonly journeys: readonly (OutcomeChange & { readonly id: string })[];
   readonly overloaded: readonly string[];
 }

@@ -145,7 +145,7 @@ export function createLiveSimulation(
     const traces = result.records.flatMap((record) => record.traces);
     host.post({
       type: "report",
-      report: simulationReport(run, result, null),
+      report: simulationReport(run, result),
       traces: traces.map((trace) => simulatedTrace(run.compiled, trace)),
     });
   }

@@ -1,5 +1,5 @@
+import { hashRingFractions } from "#src/analysis/compile/resolve/routing-fractions.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { hashRingImbalance } from "#src/core/engine/queueing/balancing/hash-ring-imbalance.ts";
 import { relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
 import { solvePhaseChain } from "../phase-type-queue.ts";
 import { simulateProcessorSharing } from "../processor-sharing-simulation.ts";
@@ -272,12 +272,6 @@ function contentionRows(): readonly AccuracyRow[] {
 }
 
 function ringRows(): readonly AccuracyRow[] {
-  const spread = [
-    [1, 0.999, 0.005, 5.29],
-    [10, 0.3161, 0.372, 2],
-    [100, 0.0999, 0.761, 1.276],
-    [1000, 0.0316, 0.92, 1.083],
-  ] as const;
   const largest = [
     [5, [2.27, 1.39, 1.12, 1.075]],
     [10, [2.88, 1.56, 1.16, 1.1]],
@@ -289,28 +283,15 @@ function ringRows(): readonly AccuracyRow[] {
     accuracyRow(
       {
         model,
-        exactness: "exact",
-        against: "beta distribution and the table in Lamping and Veach 2014",
-        figure: "standard error and 99% range of a target's load fraction",
+        exactness: "approximation",
+        against: "seeded simulation",
+        figure: "mean load fraction of the busiest target",
       },
-      stationTolerances[model].spread,
-      spread.flatMap(([points, variation, low, high]) => {
-        const imbalance = hashRingImbalance(1000, points);
-        const name = `1,000 targets, ${points} ${points === 1 ? "virtual node" : "virtual nodes"} each`;
-        return [
-          { name: `${name}, standard error`, model: imbalance.variation, truth: variation },
-          ...(points === 1 ? [] : [{ name: `${name}, lower bound`, model: imbalance.range99[0], truth: low }]),
-          { name: `${name}, upper bound`, model: imbalance.range99[1], truth: high },
-        ];
-      }),
-    ),
-    accuracyRow(
-      { model, exactness: "exact", against: "seeded simulation", figure: "mean load fraction of the busiest target" },
       stationTolerances[model].largest,
       largest.flatMap(([targets, means]) =>
         [1, 10, 100, 256].map((points, k) => ({
           name: `${targets} targets, ${points} ${points === 1 ? "virtual node" : "virtual nodes"} each`,
-          model: hashRingImbalance(targets, points).expectedLargest,
+          model: targets * Math.max(...hashRingFractions(targets, points)),
           truth: means[k] ?? Number.NaN,
         })),
       ),

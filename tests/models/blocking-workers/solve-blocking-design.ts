@@ -96,7 +96,7 @@ function simulateNodes(design: Design, load: number, seed: number, seconds: numb
   if (!run.ok) throw new Error(`Design ${seed} can't be simulated`);
   const simulation = new SimulationRun(run.value.plan, REPLICATIONS);
   while (!simulation.advance(1e6));
-  return simulationReport(run.value, simulation.result, null).nodes;
+  return simulationReport(run.value, simulation.result).nodes;
 }
 
 function limitOf(theory: number, node: ReturnType<typeof simulateNodes>[number] | undefined): ThroughputLimit {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { plan, readDesign, simulate } from "#src/api/api.ts";
-import type { SimulationReport } from "#src/core/results/simulation-report.ts";
+import { findById } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { shownReportOf } from "#tests/support/io/shown-report.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
@@ -59,11 +59,13 @@ test.each(bySize({ small: simulated.slice(1, 2), full: simulated }))(
     const served = predicted.filter(({ errorRate }) => (errorRate ?? 0) < 0.5);
     const lowestRate = Math.min(...served.map(({ completedPerSecond }) => completedPerSecond ?? 0));
     const seconds = Math.max(3, Math.ceil(12_000 / lowestRate));
-    const run = await simulate(design, { load: toLoad, seconds, warmup: 3, replications: 1, seed: 1 });
-    const { journeys } = run as unknown as SimulationReport;
-    const targets = journeys.flatMap(({ id, targets }) => (served.some((each) => each.id === id) ? targets : []));
+    const { journeys } = await simulate(design, { load: toLoad, seconds, warmup: 3, replications: 1, seed: 1 });
+    const targets = served.flatMap(({ id, targets }) => targets.map((target) => ({ id, ...target })));
     expect(targets.length).toBeGreaterThan(0);
-    for (const { ms, actualMs } of targets) expect(actualMs.value).toBeLessThanOrEqual(ms);
+    for (const { id, percentile, ms } of targets) {
+      const measured = new Map(Object.entries(findById(journeys, id)?.latencyMs ?? {}));
+      expect(measured.get(`p${percentile}`.replace(".", ""))?.value).toBeLessThanOrEqual(ms);
+    }
     for (const [index, { errorRate }] of journeys.entries())
       expect(errorRate).toBeLessThan((predicted[index]?.errorRate ?? 0) + 0.01);
   },

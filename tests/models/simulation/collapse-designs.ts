@@ -55,5 +55,5 @@ export function simulateRuns(
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, runs);
   while (!run.advance(1_000_000));
-  return reportDesignRun(planned.value, run.result, null);
+  return reportDesignRun(planned.value, run.result);
 }

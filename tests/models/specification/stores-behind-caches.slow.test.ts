@@ -47,7 +47,7 @@ function expectArrivals(text: DesignText, expected: Readonly<Record<string, numb
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new SimulationRun(planned.value.plan, 1);
   while (!run.advance(100_000));
-  const simulated = reportDesignRun(planned.value, run.result, null).report.nodes;
+  const simulated = reportDesignRun(planned.value, run.result).report.nodes;
   const { node } = reportOf(text);
   for (const [id, rate] of Object.entries(expected)) {
     expect(node(id).arrivalsPerSecond, id).toBeCloseTo(rate, 9);

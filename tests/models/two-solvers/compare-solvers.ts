@@ -128,7 +128,7 @@ export function compareSolvers(
   while (!simulation.advance(sliceEvents)) {
     if (simulation.progress.events > 4 * MAX_BUDGET_FACTOR * sliceEvents) return "grows";
   }
-  const { comparison, report } = reportDesignRun(run.value, simulation.result, null);
+  const { comparison, report } = reportDesignRun(run.value, simulation.result);
   const comparable = comparison.rows.filter(
     ({ theory: value, measured }) => value !== null && measured.value !== null && measured.halfWidth95 !== null,
   );

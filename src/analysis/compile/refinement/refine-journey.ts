@@ -125,7 +125,7 @@ function throughputOf(
   // The mean latency excludes failed requests, so it doesn't give the cycle time.
   if (errorRate > 0) return { offeredPerSecond: simulatedPerSecond, meanMs };
   const { users, thinkTimeMs, bounds } = closed;
-  const maxPerSecond = bounds?.asymptotic.throughputPerSecond.most ?? Number.POSITIVE_INFINITY;
+  const maxPerSecond = bounds?.maxPerSecond ?? Number.POSITIVE_INFINITY;
   const cycleMs = Math.max(thinkTimeMs + meanMs, (1000 * users) / maxPerSecond);
   return { offeredPerSecond: (1000 * users) / cycleMs, meanMs: cycleMs - thinkTimeMs };
 }

@@ -1,6 +1,6 @@
 import { type CacheConfig, type ComputedCache, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { missDemand } from "#src/core/engine/caching/steady-cache.ts";
-import { ascending, excluding, isObject } from "#src/core/util/collections.ts";
+import { ascending, isObject } from "#src/core/util/collections.ts";
 import { readersAt } from "./read-write-operations.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
@@ -17,7 +17,7 @@ export function withCacheContent(node: ResolvedNode): ResolvedNode {
 }
 
 function uncomputedCache(content: CacheConfig): ResolvedCache {
-  return { content, computed: null, behind: [], independentOf: [] };
+  return { content, computed: null, behind: [] };
 }
 
 /**
@@ -122,7 +122,6 @@ function resolveCache(
     content,
     computed: computeCacheMemoized(node, content, upstream?.computed ?? null, rate),
     behind,
-    independentOf: excluding(upstreamIds, behind),
   };
 }
 

@@ -2,7 +2,6 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import {
   backlogAfterOutage,
-  backlogDelayMs,
   type ConsumerRates,
   drainMs,
   timeToExpiryMs,
@@ -93,7 +92,6 @@ export function backlogReportAt(
     outageMinute: {
       backlog: afterMinute,
       drainMs: drainMs(usual, afterMinute),
-      longestWaitMs: Number.isFinite(rates.capacityPerSecond) ? backlogDelayMs(rates, afterMinute) : 0,
     },
     rebalance: pauseMs > 0 ? { pauseMs, backlog: afterPause, drainMs: drainMs(usual, afterPause) } : null,
     deadLettersPerSecond: sumBy(deliveries, (call) => {

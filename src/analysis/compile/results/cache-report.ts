@@ -42,9 +42,6 @@ export function cacheReport(
     hitRatioFrom: computed === null ? "settings" : "content",
     readsPerSecond: rates.reads,
     missPerSecond: rates.reads * (1 - hitRatio),
-    weighedReadsPerSecond: computed?.readsPerSecond ?? null,
-    behind: cache.behind,
-    independentOf: cache.independentOf,
     characteristicTimeMs:
       computed === null || unitMs === null ? null : finiteOrNull(computed.cache.characteristicTime * unitMs),
     coldMissFactor: hitRatio < 1 ? 1 / (1 - hitRatio) : null,

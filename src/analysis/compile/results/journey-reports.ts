@@ -138,7 +138,6 @@ function pathReports(
   return paths.map((path) => ({
     nodes: path.nodes.map(nodeId),
     share: path.fraction,
-    ...(path.isRest && { isRest: true as const }),
     latencyMs: percentilesOf(offeredPerSecond > 0 ? path.distribution : null),
   }));
 }

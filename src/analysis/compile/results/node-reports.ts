@@ -24,7 +24,6 @@ import { once } from "#src/core/util/once.ts";
 import { required } from "#src/core/util/required.ts";
 import { serverDemandOf } from "../demand.ts";
 import { type Fleet, fleetsOf } from "../fleet.ts";
-import { upstreamRouters } from "../link/node-station.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
 import type { NodeOutages } from "./availability/outage-reports.ts";
@@ -53,7 +52,6 @@ const doesNotFail: NodeOutages = {
   partitions: 1,
   failsOver: false,
   availabilityFrom: "definition",
-  importance: null,
 };
 
 const passThrough: Accuracy = exact("Pass-through (no queue)", "Definition");
@@ -141,7 +139,6 @@ type TrafficMetrics = Pick<
   | "receivedPerSecond"
   | "instancesRecommended"
   | "quotas"
-  | "readsPerSecond"
 >;
 
 type NodeLatencies = Pick<SolverNode, "residenceMs"> & { readonly waitMs: Pick<SolverNode["waitMs"], "p99"> };
@@ -149,7 +146,6 @@ type NodeLatencies = Pick<SolverNode, "residenceMs"> & { readonly waitMs: Pick<S
 function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], budget: ReportBudget | null) {
   const { compiled, demand, solution, loadIndependent } = solved;
   const visits = visitsPerNode(compiled, solution);
-  const routers = upstreamRouters(compiled.resolved);
   const pauses = once(() => pausesByNode(compiled, solution));
   const work = once(() => variableWorkByNode(compiled, solution));
   const lateRejections = lateRejectionsByNode(compiled, solution);
@@ -213,7 +209,7 @@ function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], bud
       rejectedPerSecond:
         station.rejectedPerSecond + limited + refused + station.completedPerSecond * (lateRejections.get(index) ?? 0),
       abandonedPerSecond: station.abandonedPerSecond,
-      imbalance: modelStation === undefined ? null : imbalanceOf(modelStation, routers.get(index)),
+      imbalance: modelStation === undefined ? null : imbalanceOf(modelStation),
       backlogGrowthPerSecond,
       ...(growsBehindOverload && { receivedPerSecond: arrivalsPerSecond }),
       instances: instancesInUse(node, servers),
@@ -229,7 +225,7 @@ function metricsOfNodes(solved: SolvedDesign, writeRates: readonly number[], bud
       waitsFor: blocker ?? compiled.model.nodeIds[waitsFor?.node ?? -1] ?? null,
       backlog,
       rateLimit: limit?.report ?? null,
-      ...definedFields({ quotas: quotaReports(compiled, demand, index), readsPerSecond: load.readDemandPerSecond }),
+      ...definedFields({ quotas: quotaReports(compiled, demand, index) }),
     };
   };
 }

@@ -19,10 +19,7 @@ import type { DemandMetrics } from "./node-demands.ts";
 import { limitDemandOf } from "./rate-limit-report.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
-export type NodeState = Pick<
-  SolverNode,
-  "state" | "blockedBy" | "isNextLimit" | "exceedsRateLimit" | "failsMessages" | "blocksCallers"
->;
+export type NodeState = Pick<SolverNode, "state" | "blockedBy" | "isNextLimit">;
 
 /** The relative error of a rate in a congested solution. */
 const solverError = 1e-6;
@@ -35,8 +32,6 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
   const isDown = (node: number): boolean => compiled.state.down.has(model.nodeIds[node] ?? "");
   const limitUse = (node: number): number => limitDemandOf(compiled, demand, node)?.utilization ?? 0;
   const reachesLimit = (node: number): boolean => saturates(limitUse(node));
-  const exceedsLimit = (node: number): boolean =>
-    componentState({ utilization: limitUse(node), limitBasis: "quota" }) === "overloaded";
 
   const queues = [...model.stations.keys()].filter((station) => !isShaper(compiled, station));
   const full = queues.filter((station) => fallsBehind(solved, station));
@@ -74,9 +69,6 @@ export function nodeStates(solved: SolvedDesign, demands: readonly DemandMetrics
     return {
       state: componentState({ ...facts, isBlocked: blockedBy !== undefined, fallsBehind: isBehind(node) }),
       ...(blockedBy !== undefined && { blockedBy }),
-      ...(blocking.has(node) && { blocksCallers: true }),
-      ...(exceedsLimit(node) && { exceedsRateLimit: true }),
-      ...(reachesLimit(node) && failingMessages.has(node) && { failsMessages: true }),
     };
   });
   const failingConsumers = new Set(failedDeliveries.map(([consumer]) => consumer));

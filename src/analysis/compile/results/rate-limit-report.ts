@@ -1,6 +1,6 @@
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { Demand, ResourceDemand } from "#src/core/engine/model/demand.ts";
-import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
+import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { maxAdmittedPerWindow } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { resourceDemand } from "#src/core/engine/solve/demand/solve-demand.ts";
 import type { RateLimitReport } from "#src/core/results/analysis-report.ts";
@@ -29,13 +29,6 @@ export function limitDemandOf(compiled: CompiledDesign, demand: Demand, node: nu
   if (tightest === undefined || tightest.demandPerSecond === 0) return tightest;
   const total = sumBy(limiters, ({ demandPerSecond }) => demandPerSecond);
   return resourceDemand(total, tightest.capacityPerSecond * (total / tightest.demandPerSecond));
-}
-
-/** Returns the rate that reaches a node's rate limit with today's capacity, including redeliveries. */
-export function limitArrivalsOf(compiled: CompiledDesign, solution: Solution, node: number): number {
-  const ref = compiled.rateLimits.get(node);
-  if (ref?.type !== "limiter") return solution.stations[ref?.station ?? -1]?.arrivalsPerSecond ?? 0;
-  return sumBy(limitersOf(ref), (index) => solution.limiters[index]?.offeredPerSecond ?? 0);
 }
 
 export function rateLimitAt({ compiled, demand, solution }: SolvedDesign, node: number): RateLimitResult | null {

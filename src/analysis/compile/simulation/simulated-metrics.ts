@@ -4,22 +4,17 @@ import {
   type NodeRecord,
   type ReplicationRecord,
   type SketchData,
+  type StationRecord,
 } from "#src/core/engine/simulation/replication-record.ts";
 import type {
   PooledMetric,
   PooledRecords,
   RecordSelector,
 } from "#src/core/engine/simulation/results/pooled-records.ts";
-import type {
-  Measured,
-  SimulatedEdge,
-  SimulatedEdgeResource,
-  SimulatedNode,
-} from "#src/core/results/simulation-report.ts";
+import type { Measured, SimulatedEdge, SimulatedNode } from "#src/core/results/simulation-report.ts";
 import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { fansOutToInstances, skipsServers } from "../results/server-arrivals.ts";
-import { byCause } from "./simulation-series.ts";
 
 const unknown: Measured = { value: null, halfWidth95: null };
 
@@ -50,13 +45,7 @@ export function simulatedNodes(
       sumBy(queues, (queueStation) => queueStation(record).waitingIntegralMs),
     );
     const rejected = pooled.perSecond((record) => sum(of(record).failedByCause));
-    const utilization =
-      station === null
-        ? null
-        : pooled.ratio(
-            (record) => station(record).busyIntegralMs,
-            (record) => station(record).serversIntegralMs,
-          );
+    const utilization = station && utilizationOf(pooled, station);
     return {
       id: node.id,
       arrivalsPerSecond: arrivals.value,
@@ -70,12 +59,9 @@ export function simulatedNodes(
       waitMs: meanAndP99(pooled, (record) => of(record).waitMs),
       residenceMs: meanAndP99(pooled, (record) => of(record).residenceMs),
       rejectedPerSecond: rejected.value,
-      rejectedPerSecondByCause: byCause(
-        (cause) => pooled.perSecond((record) => of(record).failedByCause[cause] ?? 0).value,
-      ),
       abandonedPerSecond: pooled.perSecond((record) => of(record).failedByCause[impatient] ?? 0).value,
       cache: cacheOf(pooled, of, behavior.nodes[index]?.cache != null),
-      copies: replicaMetricsOf(pooled, of, replicas.has(index)),
+      replicationLagMs: replicas.has(index) ? pooled.mean((record) => of(record).lagMs) : null,
       messages: messagesOf(pooled, of, behavior.nodes[index]?.delivery != null),
       rateLimit: rateLimitOf(compiled, pooled, index),
       intervals: {
@@ -116,29 +102,7 @@ function cacheOf(pooled: PooledRecords, of: RecordSelector<NodeRecord>, hasKeys:
   if (!hasKeys && ratio === null) return null;
   return {
     hitRatio: ratio?.value ?? null,
-    hitsPerSecond: pooled.perSecond((record) => of(record).hits).value,
-    missPerSecond: pooled.perSecond((record) => of(record).misses).value,
-    coalescedPerSecond: pooled.perSecond((record) => of(record).coalesced).value,
     halfWidth95: ratio?.halfWidth95 ?? null,
-  };
-}
-
-function replicaMetricsOf(
-  pooled: PooledRecords,
-  of: RecordSelector<NodeRecord>,
-  isReplica: boolean,
-): SimulatedNode["copies"] {
-  const lost = pooled.average((record) => of(record).lostWrites).value;
-  if (!isReplica && lost === 0) return null;
-  return {
-    readsPerSecond: pooled.perSecond((record) => of(record).reads).value,
-    staleReadShare:
-      pooled.ratio(
-        (record) => of(record).staleReads,
-        (record) => of(record).reads,
-      )?.value ?? null,
-    lagMs: meanAndP99(pooled, (record) => of(record).lagMs),
-    lostWrites: lost,
   };
 }
 
@@ -149,10 +113,9 @@ function messagesOf(
 ): SimulatedNode["messages"] {
   if (!isBroker && pooled.observations((record) => of(record).messageAgeMs) === 0) return null;
   return {
-    ageMs: meanAndP99(pooled, (record) => of(record).messageAgeMs),
+    meanAgeMs: pooled.mean((record) => of(record).messageAgeMs),
     redeliveredPerSecond: pooled.perSecond((record) => of(record).redelivered).value,
     deadLetteredPerSecond: pooled.perSecond((record) => of(record).deadLettered).value,
-    expiredPerSecond: pooled.perSecond((record) => of(record).expiredMessages).value,
   };
 }
 
@@ -173,51 +136,21 @@ function rateLimitOf(
 export function simulatedEdges(compiled: CompiledDesign, pooled: PooledRecords): readonly SimulatedEdge[] {
   return compiled.resolved.edges.map(({ index, edge }) => {
     const of = pooled.edge(index);
-    // Calls that a circuit breaker rejects are never sent, so they are reported separately.
+    // Calls that a circuit breaker rejects are never sent.
     const attempts = pooled.perSecond((record) => of(record).attempts - of(record).rejectedByBreaker);
-    const { pool = null, link = null } = compiled.stationsOfEdge.get(index) ?? {};
+    const { pool = null } = compiled.stationsOfEdge.get(index) ?? {};
     return {
       id: edge.id,
       callsPerSecond: attempts.value,
-      retriesPerSecond: pooled.perSecond((record) => of(record).retries).value,
-      timeoutsPerSecond: pooled.perSecond((record) => of(record).timeouts).value,
-      hedgesPerSecond: pooled.perSecond((record) => of(record).hedges).value,
-      heldBackPerSecond: pooled.perSecond((record) => of(record).retriesOverBudget).value,
-      circuitBreaker: breakerOf(pooled, index),
-      connections: simulatedEdgeResource(pooled, pool),
-      link: simulatedEdgeResource(pooled, link),
+      connections: pool === null ? null : { utilization: utilizationOf(pooled, pooled.station(pool))?.value ?? 0 },
       intervals: { callsPerSecond: attempts.halfWidth95 },
     };
   });
 }
 
-function breakerOf(pooled: PooledRecords, index: number): SimulatedEdge["circuitBreaker"] {
-  const ofEdge = ({ breakers }: ReplicationRecord) => breakers.filter(({ edge }) => edge === index);
-  const count = pooled.records[0] === undefined ? 0 : ofEdge(pooled.records[0]).length;
-  if (count === 0) return null;
-  const sum = (record: ReplicationRecord, of: "openIntegralMs" | "opened"): number =>
-    sumBy(ofEdge(record), (breaker) => breaker[of]);
-  return {
-    refusedPerSecond: pooled.perSecond((record) => pooled.edge(index)(record).rejectedByBreaker).value,
-    openShare: pooled.timeAverage((record) => sum(record, "openIntegralMs")).value / count,
-    opened: pooled.average((record) => sum(record, "opened")).value,
-  };
-}
-
-function simulatedEdgeResource(pooled: PooledRecords, station: number | null): SimulatedEdgeResource | null {
-  if (station === null) return null;
-  const of = pooled.station(station);
-  return {
-    utilization:
-      pooled.ratio(
-        (record) => of(record).busyIntegralMs,
-        (record) => of(record).serversIntegralMs,
-      )?.value ?? 0,
-    queueLength: pooled.timeAverage((record) => of(record).waitingIntegralMs).value,
-    meanWaitMs:
-      pooled.ratio(
-        (record) => of(record).waitedMs,
-        (record) => of(record).started,
-      )?.value ?? null,
-  };
+function utilizationOf(pooled: PooledRecords, station: RecordSelector<StationRecord>): PooledMetric | null {
+  return pooled.ratio(
+    (record) => station(record).busyIntegralMs,
+    (record) => station(record).serversIntegralMs,
+  );
 }

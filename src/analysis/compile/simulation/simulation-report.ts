@@ -1,4 +1,3 @@
-import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { intentionalRejectionRates } from "#src/core/engine/flow/intentional-rejections.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
@@ -31,19 +30,11 @@ export interface RunDescription {
   readonly compiled: CompiledDesign;
   readonly plan: SimulationPlan;
   readonly scenario: string | null;
-  readonly whatIf?: readonly ScenarioEffect[];
 }
 
-/**
- * Builds a simulation report that uses the design's IDs.
- * @param eventsPerSecond Events per wall-clock second, or null.
- */
-export function simulationReport(
-  run: RunDescription,
-  { records, warmUp }: RunResult,
-  eventsPerSecond: number | null,
-): SimulationReport {
-  const { compiled, plan, scenario, whatIf = [] } = run;
+/** Builds a simulation report that uses the design's IDs. */
+export function simulationReport(run: RunDescription, { records, warmUp }: RunResult): SimulationReport {
+  const { compiled, plan, scenario } = run;
   const collapses = summarizeCollapses(records);
   const pooled = new PooledRecords(collapses?.steadyRecords ?? records);
   const [first] = records;
@@ -51,14 +42,11 @@ export function simulationReport(
   // A run that ends early has no point for its last, incomplete interval.
   const endMs = Math.min(series.length * plan.intervalMs, (first?.warmUpMs ?? 0) + (first?.measuredMs ?? 0));
   return {
-    format: "plimsoll-simulation",
-    version: 1,
     load: plan.load,
     seed: plan.seed,
     seconds: (first?.measuredMs ?? 0) / 1000,
     replications: records.length,
     scenario,
-    ...(whatIf.length > 0 && { whatIf }),
     warmUp: withInitialOutages(plan, warmUpReport(plan, warmUp)),
     ...(collapses !== null && { collapse: collapseReport(run, records, collapses) }),
     totals: { ...runTotals(series, endMs / 1000, consumerGroupsOf(compiled)), ...messageTotals(compiled, records) },
@@ -70,7 +58,6 @@ export function simulationReport(
     nodes: simulatedNodes(compiled, pooled, plan.behavior),
     edges: simulatedEdges(compiled, pooled),
     events: sumBy(records, ({ events }) => events),
-    eventsPerSecond,
     secondsPerPoint: plan.intervalMs / 1000,
     series,
     happenings: (first?.eventLog ?? []).map((event) => toSimulatedEvent(compiled, event)),
@@ -155,14 +142,13 @@ function simulatedJourneys(
     replications: records.length,
   };
   const filtered = intentionalRejectionRates(compiled.model, buildRoutineGraph(compiled.model));
-  return compiled.model.journeys.map((entry, index) => {
+  return compiled.model.journeys.map((_journey, index) => {
     const of = pooled.journey(index);
     const offered = pooled.perSecond((record) => of(record).offered);
     const completed = pooled.perSecond((record) => of(record).completed);
     const ended = (record: ReplicationRecord): number => of(record).completed + of(record).failed;
     const failed = pooled.ratio((record) => of(record).failed, ended);
-    const targetLevels = entry.latencyTargets.map(({ percentile }) => percentile / 100);
-    const found = pooled.percentiles((record) => of(record).latencyMs, [...levels, ...targetLevels]);
+    const found = pooled.percentiles((record) => of(record).latencyMs, levels);
     const meanMs = pooled.mean((record) => of(record).latencyMs);
     const totalOf = (rate: "slowPerSecond" | "completedPerSecond"): number =>
       sumBy(series, ({ isWarmUp, journeys }) => (isWarmUp ? 0 : (journeys[index]?.[rate] ?? 0)));
@@ -183,11 +169,6 @@ function simulatedJourneys(
       ),
       latencyMs: percentilesOf(meanMs, found),
       backlogGrowthPerSecond: pooled.perSecond((record) => of(record).inFlightAtEnd - of(record).inFlightAtStart).value,
-      targets: entry.latencyTargets.map(({ percentile, ms }, targetIndex) => {
-        const actualMs = found[levels.length + targetIndex] ?? unknown;
-        return { percentile, ms, actualMs, met: isMet(actualMs, ms) };
-      }),
-      observations: pooled.observations((record) => of(record).latencyMs),
       intervals: {
         offeredPerSecond: offered.halfWidth95,
         completedPerSecond: completed.halfWidth95,
@@ -202,11 +183,4 @@ const unknown: Measured = { value: null, halfWidth95: null };
 function percentilesOf(mean: Measured, found: readonly Measured[]): MeasuredPercentiles {
   const [p50 = unknown, p90 = unknown, p95 = unknown, p99 = unknown, p999 = unknown] = found;
   return { mean, p50, p90, p95, p99, p999 };
-}
-
-/** Whether a measured latency meets its SLO. Null if the 95% confidence interval contains the target. */
-function isMet({ value, halfWidth95 }: Measured, ms: number): boolean | null {
-  if (value === null || halfWidth95 === null) return null;
-  if (value + halfWidth95 <= ms) return true;
-  return value - halfWidth95 > ms ? false : null;
 }

@@ -98,13 +98,11 @@ function journeyPoint(
     (meanOf(journeyRuns.map((journey) => counts(journey)?.[intervalIndex] ?? 0)) * 1000) / widthMs;
   const time = (times: (journey: OfJourney) => Float64Array): number | null =>
     meanOfFinite(journeyRuns.map((journey) => times(journey)[intervalIndex] ?? Number.NaN));
-  const failedPerSecondByCause = byCause((cause) => rate(({ failedByCause }) => failedByCause[cause]));
   return {
     id,
     offeredPerSecond: rate(({ offered }) => offered),
     completedPerSecond: rate(({ completed }) => completed),
-    failedPerSecond: sum(Object.values(failedPerSecondByCause)),
-    failedPerSecondByCause,
+    failedPerSecond: sumBy(failureCauses, (_name, cause) => rate(({ failedByCause }) => failedByCause[cause])),
     latencyMs: {
       mean: time(({ meanMs }) => meanMs),
       p50: time(({ p50Ms }) => p50Ms),

@@ -18,10 +18,10 @@ export const closedJourneyMetrics = metricsOf<ClosedJourneyReport>()({
     formula: "the bottleneck's capacity × (think time + latency without queueing)",
     exactness: asymptotic,
   },
-  "asymptotic.throughputPerSecond.most": {
+  maxPerSecond: {
     title: "upper bound on throughput",
     unit: "rate",
-    read: ({ bounds }) => bounds?.asymptotic.throughputPerSecond.most ?? null,
+    read: ({ bounds }) => bounds?.maxPerSecond ?? null,
     formula: "The lower of the bottleneck's capacity and users / (think time + latency without queueing)",
     exactness: asymptotic,
   },

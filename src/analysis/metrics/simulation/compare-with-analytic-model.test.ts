@@ -87,7 +87,6 @@ test("deterministic metrics agree if they're within a microsecond", () => {
   const rows = rowsFor(100, exact);
   expect(rows.find(({ figure }) => figure === "p50")?.verdict).toBe("within-interval");
   expect(rows.find(({ figure }) => figure === "errorRate")?.verdict).toBe("within-interval");
-  expect(rows.find(({ figure }) => figure === "mean")?.deviation).toBe(0);
   expect(rows.filter(({ part }) => part.type === "edge")).toEqual([]);
 });
 

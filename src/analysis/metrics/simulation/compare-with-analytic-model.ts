@@ -13,7 +13,7 @@ import { indexById } from "#src/core/util/collections.ts";
 import { measuredSecondsOf } from "./completion-rate.ts";
 import type { ComparisonRow, SimulatedMetricName } from "./simulation-comparison.ts";
 
-interface PendingRow extends Omit<ComparisonRow, "deviation" | "verdict"> {
+interface PendingRow extends Omit<ComparisonRow, "verdict"> {
   /** Extra tolerance beyond the confidence interval, for differences too small for the simulation to detect. */
   readonly resolution: number;
 }
@@ -53,7 +53,6 @@ export function compareWithAnalyticModel(analytic: SolverReport, measured: Simul
   const factor = bonferroniFactor(comparableRows.length, measured.replications);
   return rows.map(({ resolution, ...fields }) => ({
     ...fields,
-    deviation: deviationOf(fields),
     verdict: verdictOf(fields, resolution, factor),
   }));
 }
@@ -235,15 +234,6 @@ function bonferroniFactor(metricCount: number, replications: number): number {
   return (
     studentTFactor(1 - (1 - CONFIDENCE) / metricCount, degreesOfFreedom) / studentTFactor(CONFIDENCE, degreesOfFreedom)
   );
-}
-
-function deviationOf({
-  theory: analytic,
-  measured: { value },
-}: Pick<ComparisonRow, "theory" | "measured">): number | null {
-  if (analytic === null || value === null) return null;
-  if (value === 0) return analytic === 0 ? 0 : null;
-  return (analytic - value) / value;
 }
 
 function verdictOf(

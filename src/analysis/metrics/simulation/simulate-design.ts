@@ -7,7 +7,7 @@ import { applyScenario, type ScenarioState } from "#src/analysis/compile/scenari
 import { planSimulation, type SimulationOptions } from "#src/analysis/compile/simulation/simulation-plan.ts";
 import { type RunDescription, simulationReport } from "#src/analysis/compile/simulation/simulation-report.ts";
 import { withWhatIf } from "#src/analysis/compile/simulation/simulation-timeline.ts";
-import type { Design, Problem } from "#src/core/design/document.ts";
+import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { SimulationReport } from "#src/core/results/simulation-report.ts";
@@ -31,6 +31,7 @@ export interface DesignRunOptions extends Omit<SimulationOptions, "durationMs" |
 export interface DesignRun extends RunDescription {
   readonly design: Design;
   readonly catalog: Catalog;
+  readonly whatIf: readonly ScenarioEffect[];
 }
 
 export interface DesignRunReport {
@@ -73,12 +74,9 @@ function intervalMsFor(seconds: number): number {
   return intervalMs;
 }
 
-/**
- * Builds the report and the analytic comparison.
- * @param eventsPerSecond the wall-clock event rate, or null if it wasn't measured
- */
-export function reportDesignRun(run: DesignRun, result: RunResult, eventsPerSecond: number | null): DesignRunReport {
-  const report = simulationReport(run, result, eventsPerSecond);
+/** Builds the report and the analytic comparison. */
+export function reportDesignRun(run: DesignRun, result: RunResult): DesignRunReport {
+  const report = simulationReport(run, result);
   return { report, comparison: comparisonOf(run, report) };
 }
 

@@ -31,8 +31,6 @@ export interface ComparisonRow {
   /** The accuracy of the analytic value. Null for edges, whose metrics follow from the traffic equations. */
   readonly exactness: Accuracy | null;
   readonly measured: Measured;
-  /** (analytic − measured) / measured. Null if either value is missing or only the measured value is 0. */
-  readonly deviation: number | null;
   /**
    * Where the analytic value falls:
    * - `within-interval`: in the measurement's 95% confidence interval.

@@ -21,7 +21,6 @@ export interface PlanOptions {
 export interface InstancePlan {
   readonly load: number;
   readonly headroom: number;
-  readonly mayReduce: boolean;
   readonly changes: readonly PlannedChange[];
   readonly unitChanges: readonly PlannedUnits[];
   /** Components that stay above the utilization target because they can't scale out enough. */
@@ -29,8 +28,6 @@ export interface InstancePlan {
   readonly targets: readonly PlannedTarget[];
   readonly before: PlanMetrics;
   readonly after: PlanMetrics;
-  /** Number of designs solved during the search. */
-  readonly evaluations: number;
 }
 
 export interface PlannedChange {
@@ -100,13 +97,9 @@ export interface PlanMetrics {
   /** Total instances of the components that journeys visit. */
   readonly instances: number;
   readonly maxLoad: number | null;
-  readonly targetsMet: number;
-  /** The planned design's verdict. Unlike `targetsMet`, it also covers availability and the budget. */
   readonly verdict: Verdict;
   /** Total cost in US dollars at the planned load. Null if no component has a price. */
   readonly monthlyCost: number | null;
-  /** True if the cost leaves out an item whose price or quantity is unknown. */
-  readonly isCostLowerBound?: boolean;
   readonly costDigits?: number;
   readonly limitDigits?: number;
 }

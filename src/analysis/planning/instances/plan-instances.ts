@@ -75,12 +75,10 @@ export function* planInstances(
     },
   );
   const targets = plannedTargets(before, after);
-  const metricsOf = (trial: Trial, latency: "beforeMs" | "afterMs"): PlanMetrics => ({
+  const metricsOf = (trial: Trial): PlanMetrics => ({
     instances: sumBy(scalable, ({ id }) => instancesOf(trial, id)),
     maxLoad: trial.analysis.maxLoad(),
-    targetsMet: targets.filter((target) => isWithin(target[latency], target.ms)).length,
     monthlyCost: trial.report().cost.monthlyTotal,
-    isCostLowerBound: trial.report().cost.isLowerBound,
     costDigits: trial.report().cost.digits,
     limitDigits: trial.report().limitDigits,
     verdict: trial.report().verdict,
@@ -88,14 +86,12 @@ export function* planInstances(
   return succeed({
     load,
     headroom,
-    mayReduce,
     changes,
     unitChanges,
     stuck,
     targets,
-    before: metricsOf(before, "beforeMs"),
-    after: metricsOf(after, "afterMs"),
-    evaluations,
+    before: metricsOf(before),
+    after: metricsOf(after),
   });
 }
 

@@ -168,12 +168,7 @@ function summarize(
     timesPerYear: failuresPerHour * hoursPerYear,
     before,
     after,
-    journeys: journeys.map((journey) => ({
-      id: journey.id,
-      before: journey.before,
-      after: journey.after,
-      missesLatencySlo: journey.missedTargets.length > 0,
-    })),
+    journeys: journeys.map(({ id, before, after }) => ({ id, before, after })),
     overloaded: causes.map(({ node }) => node),
   };
 }

@@ -274,22 +274,15 @@ describe("queueing delay from the queue length at arrival", () => {
 });
 
 describe("closed-network bounds", () => {
-  it("bracket the exact throughput and response time for 1 to 60 users", () => {
+  it("are at least the exact throughput for 1 to 60 users", () => {
     const demands = [1, 1.6, 2.4, 0.5];
-    const list = demands.map((demandMs) => ({ demandMs, servers: 1, isHeld: false }));
     for (const think of [0, 10]) {
       for (let users = 1; users <= 60; users++) {
         const { cyclesPerMs } = exactMeanValues([{ users, thinkTimeMs: think, demandMs: demands }]);
         const rate = (cyclesPerMs[0] ?? Number.NaN) * 1000;
-        const { asymptotic, balancedJob, saturationUsers } = computeClosedBounds(users, think, think + 5.5, list);
+        const { maxPerSecond, saturationUsers } = computeClosedBounds(users, think + 5.5, 2.4);
         expect(saturationUsers).toBeCloseTo((think + 5.5) / 2.4, 9);
-        for (const actual of [asymptotic, balancedJob]) {
-          if (actual === null) throw new Error("Expected balanced-job bounds for single-server stations");
-          expect(actual.throughputPerSecond.least).toBeLessThanOrEqual(rate * (1 + 1e-9));
-          expect(actual.throughputPerSecond.most).toBeGreaterThanOrEqual(rate * (1 - 1e-9));
-          expect(actual.responseMs.least).toBeLessThanOrEqual((users / rate) * 1000 - think + 1e-9);
-        }
-        expect(balancedJob?.throughputPerSecond.most).toBeLessThanOrEqual(asymptotic.throughputPerSecond.most + 1e-9);
+        expect(maxPerSecond).toBeGreaterThanOrEqual(rate * (1 - 1e-9));
         expect(
           maxCyclesPerMs(
             users,
@@ -302,11 +295,6 @@ describe("closed-network bounds", () => {
   });
 
   it("match Lazowska et al. 1984, p. 75 (20 users, D = 17.2, D_max = 9.2, Z = 120)", () => {
-    const { asymptotic } = computeClosedBounds(20, 120, 137.2, [
-      { demandMs: 9.2, servers: 1, isHeld: false },
-      { demandMs: 8, servers: 1, isHeld: false },
-    ]);
-    expect(asymptotic.throughputPerSecond.most / 1000).toBeCloseTo(0.109, 3);
-    expect(asymptotic.responseMs.least).toBeCloseTo(64, 9);
+    expect(computeClosedBounds(20, 137.2, 9.2).maxPerSecond / 1000).toBeCloseTo(0.109, 3);
   });
 });

@@ -1,12 +1,13 @@
 /** Replaces a zero denominator. */
 const TINY = 1e-300;
+/** The relative change at which the iteration stops. */
+const PRECISION = 4e-16;
 
 /**
  * Evaluates the continued fraction of the incomplete beta function, Iₓ(a, b)·a·B(a, b)/(xᵃ(1 − x)ᵇ), by Lentz's method
  * (Abramowitz & Stegun 26.5.8).
- * @param precision the relative change at which the iteration stops
  */
-export function betaFraction(x: number, a: number, b: number, precision = 4e-16): number {
+export function betaFraction(x: number, a: number, b: number): number {
   let c = 1;
   let d = 1 / awayFromZero(1 - ((a + b) * x) / (a + 1));
   let fraction = d;
@@ -20,7 +21,7 @@ export function betaFraction(x: number, a: number, b: number, precision = 4e-16)
     c = awayFromZero(1 + odd / c);
     const change = c * d;
     fraction *= change;
-    if (Math.abs(change - 1) <= precision || m > 100_000) return fraction;
+    if (Math.abs(change - 1) <= PRECISION || m > 100_000) return fraction;
   }
 }
 

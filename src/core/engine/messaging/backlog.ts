@@ -17,14 +17,6 @@ export function drainMs({ arrivalsPerSecond, capacityPerSecond }: ConsumerRates,
   return backlog === 0 ? 0 : surplus > 0 ? (backlog / surplus) * 1000 : null;
 }
 
-/**
- * Queueing delay of the newest message: backlog / capacity. If the backlog is steady, it's also the age of the oldest
- * message.
- */
-export function backlogDelayMs({ capacityPerSecond }: ConsumerRates, backlog: number): number {
-  return (backlog / capacityPerSecond) * 1000;
-}
-
 /** Returns null if the backlog isn't growing. */
 export function timeToOverflowMs(growthPerSecond: number, queueLimit: number): number | null {
   return growthPerSecond > 0 ? (queueLimit / growthPerSecond) * 1000 : null;

@@ -67,12 +67,6 @@ describe("SystemFailures", () => {
     const alwaysUp = failuresOf(all(), []);
     expect(alwaysUp.unavailability).toBe(0);
     expect(alwaysUp.cutSetCount()).toBe(0);
-    expect(alwaysUp.importance(0)).toEqual({
-      birnbaum: 0,
-      criticality: 0,
-      riskAchievementWorth: 1,
-      riskReductionWorth: 1,
-    });
   });
 
   it("returns bounds that contain the exact unavailability if the node limit is exceeded", () => {

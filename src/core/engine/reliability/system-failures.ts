@@ -6,7 +6,6 @@ import { type ProbabilityRange, probabilityBounds } from "./availability-bounds.
 import { DecisionDiagram } from "./decision-diagram.ts";
 import { falseNode } from "./decision-node-table.ts";
 import { birnbaumImportances, nodeProbabilities, probabilitiesByLevel } from "./failure-probability.ts";
-import { type ImportanceMeasures, importanceMeasures, importanceOfCause } from "./importance-measures.ts";
 import { type CutSets, countSets, minimalCutSets } from "./minimal-cut-sets.ts";
 import { mostProbableFirst } from "./most-probable-cut-sets.ts";
 import type { FailureMetrics } from "./repairable-units.ts";
@@ -57,7 +56,6 @@ interface SystemOptions {
 /** The system is too large to analyze exactly, so its unavailability has only bounds. */
 export interface DiagramTooLarge {
   readonly code: "too-large";
-  readonly maxNodes: number;
   readonly unavailability: ProbabilityRange;
 }
 
@@ -84,7 +82,6 @@ export class SystemFailures {
   private readonly root: number;
   private readonly reached: Int32Array;
   private readonly order: readonly number[];
-  private readonly metrics: readonly FailureMetrics[];
   private readonly levelProbabilities: Float64Array;
   private readonly birnbaumAt: Float64Array;
   private readonly levelOf: ReadonlyMap<number, number>;
@@ -101,7 +98,6 @@ export class SystemFailures {
     this.diagram = diagram;
     this.root = root;
     this.order = order;
-    this.metrics = metrics;
     this.maxNodes = maxNodes;
     this.levelOf = new Map(order.map((component, level) => [component, level]));
     this.levelProbabilities = probabilitiesByLevel(order, (component) => metrics[component]?.unavailability);
@@ -136,7 +132,7 @@ export class SystemFailures {
       }
     }
     const down = metrics.map(({ unavailability }) => unavailability);
-    return fail({ code: "too-large", maxNodes, unavailability: probabilityBounds(faults, down) });
+    return fail({ code: "too-large", unavailability: probabilityBounds(faults, down) });
   }
 
   /** Mean outage duration: unavailability divided by failure rate. Null if the system never fails or is never up. */
@@ -155,36 +151,6 @@ export class SystemFailures {
   birnbaum(component: number): number {
     const level = this.levelOf.get(component);
     return level === undefined ? 0 : (this.birnbaumAt[level] ?? 0);
-  }
-
-  importance(component: number): ImportanceMeasures {
-    const level = this.levelOf.get(component);
-    const down = this.metrics[component]?.unavailability ?? 0;
-    return importanceMeasures(this.unavailability, down, this.birnbaum(component), () =>
-      level === undefined ? this.unavailability : this.unavailabilityWith(new Map([[component, 0]])),
-    );
-  }
-
-  /**
-   * Measures how much a component contributes to downtime, including the failures that it causes. `others` maps each
-   * affected component to its unavailability if this one never fails.
-   */
-  importanceWith(component: number, others: ReadonlyMap<number, number>): ImportanceMeasures {
-    return importanceOfCause(
-      this.unavailability,
-      this.unavailabilityWith(new Map([...others, [component, 1]])),
-      this.unavailabilityWith(new Map([...others, [component, 0]])),
-    );
-  }
-
-  /** Returns the system unavailability with some components' values overridden. */
-  private unavailabilityWith(down: ReadonlyMap<number, number>): number {
-    const changed = this.levelProbabilities.slice();
-    for (const [component, unavailability] of down) {
-      const level = this.levelOf.get(component);
-      if (level !== undefined) changed[level] = unavailability;
-    }
-    return nodeProbabilities(this.diagram.table, this.root, changed, this.reached)[this.root] ?? 0;
   }
 
   /**

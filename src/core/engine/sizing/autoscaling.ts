@@ -57,8 +57,6 @@ interface StepResponse {
   readonly backlog: number;
   /** Time to drain the backlog after scaling. Null if the new capacity is also insufficient. */
   readonly drainMs: number | null;
-  /** Queueing delay of a request that arrives as the new instances start: backlog divided by the new capacity. */
-  readonly longestWaitMs: number;
 }
 
 /**
@@ -71,5 +69,5 @@ export function responseToStep(step: LoadStep): StepResponse {
   const backlog = Math.max(0, step.ratePerSecond - before) * (step.reactionMs / 1000);
   const surplus = after - step.ratePerSecond;
   const drainMs = backlog === 0 ? 0 : surplus > 0 ? (backlog / surplus) * 1000 : null;
-  return { backlog, drainMs, longestWaitMs: (backlog / after) * 1000 };
+  return { backlog, drainMs };
 }

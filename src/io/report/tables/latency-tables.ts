@@ -52,7 +52,7 @@ export function journeyTable(
     ...columns("completedPerSecond", "failedShare", "availability"),
     "Retry amplification": journey.retryAmplification > 1 ? cell("retryAmplification") : "",
     ...users?.columns("users"),
-    ...(closed?.bounds && users?.columns("saturationUsers", "asymptotic.throughputPerSecond.most")),
+    ...(closed?.bounds && users?.columns("saturationUsers", "maxPerSecond")),
   });
 }
 

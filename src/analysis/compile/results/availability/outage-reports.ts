@@ -136,29 +136,12 @@ function cutSetsOf(
 
 export type NodeOutages = Pick<
   NodeReport,
-  "units" | "unitsNeeded" | "partitions" | "failsOver" | "availabilityFrom" | "slaAvailability" | "importance"
+  "units" | "unitsNeeded" | "partitions" | "failsOver" | "availabilityFrom" | "slaAvailability"
 >;
 
-/**
- * Returns outage data by node index. `importance` measures a node's effect on whether all journeys are up, and is null
- * if only bounds are known.
- */
-export function nodeOutages(
-  overall: SystemOutcome,
-  resolved: ResolvedDesign,
-  components: readonly OutageComponent[],
-): readonly NodeOutages[] {
-  // For each node, the failovers and shared failures that involve it, with their unavailability if the node itself
-  // never failed.
-  const relatedByNode = new Map<number, ReadonlyMap<number, number>>();
-  const add = (node: number, componentIndex: number, unavailability: number) =>
-    relatedByNode.set(node, new Map(relatedByNode.get(node)).set(componentIndex, unavailability));
-  components.forEach(({ failover, commonCauseIndex, largerQuorum }, componentIndex) => {
-    if (failover !== null) add(failover.node, componentIndex, failover.unavailabilityFromContainers);
-    if (commonCauseIndex !== undefined) add(componentIndex, commonCauseIndex, 0);
-    if (largerQuorum !== undefined) add(componentIndex, largerQuorum.index, 0);
-  });
-  return resolved.nodes.map(({ kind, rawSettings, index }) => {
+/** Returns outage data by node index. */
+export function nodeOutages(resolved: ResolvedDesign): readonly NodeOutages[] {
+  return resolved.nodes.map(({ kind, rawSettings }) => {
     const { units, unitsNeeded, partitions = 1, basis, sla, mttrMinutes } = kind.reliability(rawSettings);
     return {
       units,
@@ -167,13 +150,8 @@ export function nodeOutages(
       failsOver: nodeFailures(kind, rawSettings).failover !== null,
       availabilityFrom: mttrMinutes === 0 ? "definition" : (basis ?? "failures-and-repairs"),
       ...(sla !== undefined && { slaAvailability: sla }),
-      importance: overall.ok ? importanceAt(overall.value, index, relatedByNode.get(index)) : null,
     };
   });
-}
-
-function importanceAt(overall: SystemFailures, node: number, related: ReadonlyMap<number, number> | undefined) {
-  return related === undefined ? overall.importance(node) : overall.importanceWith(node, related);
 }
 
 interface DesignSystem {

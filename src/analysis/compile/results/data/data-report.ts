@@ -127,7 +127,6 @@ function autoscalingAt(compiled: CompiledDesign, demand: Demand, node: ResolvedN
     node: node.node.id,
     minInstances: stationScaling.minInstances,
     maxInstances: stationScaling.maxInstances,
-    targetUtilization: stationScaling.targetUtilization,
     instances,
     reactionMs,
     doubling: { instances: after, ...response },

@@ -51,7 +51,7 @@ function simulate({ design, report }: SolvedState, seed: number): SimulationRepo
   const planned = valueOrThrow(planDesignRun(design, catalog, options));
   const run = new InteractiveRun(planned.plan);
   while (!run.isAtEnd) run.advance(seconds * 1000, 1_000_000);
-  return simulationReport(planned, run.result, null);
+  return simulationReport(planned, run.result);
 }
 
 /** Returns the interval with the most failed requests, or the slowest one if none fail. */
