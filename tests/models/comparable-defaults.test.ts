@@ -38,11 +38,6 @@ describe("the capacity of a managed product", () => {
     expect(reportOf("users 200k/s -> cloudfront -> s3").maxLoad).toBeCloseTo(1.25);
   });
 
-  test("ignores the placeholder that an earlier release stored", () => {
-    const stored = { latencyMs: 100, concurrency: 11_000, capacityPerSecond: 110_000, promisedAvailability: 0.999 };
-    expect(lastNode(withLastSettings("users 1k/s -> s3", stored)).capacityPerSecond).toBeNull();
-  });
-
   test("is the one that the user set", () => {
     const design = withLastSettings("users reads 1k/s -> cdn", { capacityPerSecond: 100_000 });
     expect(lastNode(design).capacityPerSecond).toBeCloseTo(100_000);

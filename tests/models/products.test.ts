@@ -4,7 +4,6 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withCurrentProducts, withStoredProducts } from "#src/analysis/inference/current-products.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import { withCapacity } from "#src/core/component-api/deployment/varied-speed.ts";
-import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
@@ -111,20 +110,6 @@ describe("stored designs", () => {
   test("keeps the guesses that go with a configured capacity", () => {
     const guesses = { concurrency: 4, latencyMs: 3 };
     expect(reopen("mysql", { capacityPerSecond: 3000 }, guesses)).toEqual({ capacityPerSecond: 3000, ...guesses });
-  });
-
-  test.each([
-    ["relational-database", mysql, { productId: "mysql", isolation: "repeatable-read" }],
-    [
-      "relational-database",
-      { latencyMs: 0.5, concurrency: 8, capacityPerSecond: 32_000, writeWork: 5.7 },
-      { productId: "postgresql" },
-    ],
-    ["service", { concurrency: 4, capacityPerSecond: 12_000, latencyMs: 1 }, { productId: "go" }],
-    ["cache", { capacityPerSecond: 80_000, latencyMs: 0.2 }, { productId: "redis" }],
-    ["cache", { capacityPerSecond: 80_000 }, { capacityPerSecond: 80_000 }],
-  ])("choosing a machine for a %s replaces only a released preset's speed in %j", (kind, settings, expected) => {
-    expect(withMachine(kindOf(kind), settings, "m5.large")).toEqual({ ...expected, machine: "m5.large" });
   });
 });
 

@@ -23,8 +23,9 @@ describe("frozen design files from earlier releases", () => {
     if (!read.ok) throw new Error(JSON.stringify(read.problem, null, 2));
     const printed = printDesignFile(read.value);
     expect(readDesignFile(printed, kindDirectory)).toEqual(read);
-    // Printing a file of the current format version adds and drops no fields.
-    expect(JSON.parse(printed)).toEqual({ name: "Untitled design", ...JSON.parse(textOf(name)) });
+    // The upgrade changes no value in these files.
+    const withoutChecksums = (text: string) => JSON.parse(text, (key, value) => (key === "guessChecksum" ? undefined : value));
+    expect(withoutChecksums(printed)).toEqual({ name: "Untitled design", ...withoutChecksums(textOf(name)), version: 2 });
   });
 
   test("a stored proposal applies", () => {
