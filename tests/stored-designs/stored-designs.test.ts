@@ -46,15 +46,11 @@ describe("frozen design files from earlier releases", () => {
   });
 });
 
-test.each(["v1-short-links", "v2-pastebin"])(
-  "the frozen recording %s round-trips without adding or dropping fields",
-  (name) => {
-    const text = textOf(`${name}.plimsoll-interview.json`);
-    const read = readRecording(text);
-    if (!read.ok) throw new Error(JSON.stringify(read.problem, null, 2));
-    expect(JSON.parse(printRecording(read.value))).toEqual(JSON.parse(text));
-  },
-);
+test.each(["v1-short-links", "v2-pastebin"])("the frozen recording %s is the same after it's saved", (name) => {
+  const read = readRecording(textOf(`${name}.plimsoll-interview.json`));
+  if (!read.ok) throw new Error(JSON.stringify(read.problem, null, 2));
+  expect(readRecording(printRecording(read.value))).toEqual(read);
+});
 
 test("the frozen backup has its goal, and its running interview refers to one of its designs", () => {
   const bytes = readFileSync(new URL("v1-goal-and-running-interview.plimsoll-backup.zip", import.meta.url));

@@ -7,7 +7,6 @@ import { planAttempt } from "#src/features/interview/model/conversation/script.t
 import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
-import { planSteps } from "#src/features/interview/model/round/phases.ts";
 import { withScopeNotes } from "#src/features/interview/model/steps/scope-notes.ts";
 import { type InterviewLog, openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { type InterviewStorage, remoteDesignId, type StoredInterview } from "#src/features/interview/state/ports.ts";
@@ -135,7 +134,7 @@ async function prepareInterview(
     question,
     level,
     minutes,
-    steps: planSteps(minutes),
+    ...planAttempt([]),
     startedAt: new Date(clock.nowMs()).toISOString(),
     people: [
       { id: candidate, name: "", role: "candidate" },

@@ -18,15 +18,19 @@ import {
   withRoute,
 } from "#src/features/interview/model/recording/replay.ts";
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
-import { planSteps } from "#src/features/interview/model/round/phases.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { appendSteps, startRecording } from "./recording.ts";
 
 /** Starts an interview in which paths must be confirmed. */
 export async function startCurrentRecording(id?: string): Promise<Recording> {
-  const recording = await startRecording(id);
-  return { ...recording, steps: planSteps(recording.minutes) };
+  const {
+    assumesRoutes: _,
+    scoresVisibleEstimates: __,
+    requiresEstimates: ___,
+    ...recording
+  } = await startRecording(id);
+  return recording;
 }
 
 /** Adds text syntax to a design, as quick add does. */

@@ -35,7 +35,7 @@ export async function referenceDesignFor(recording: Recording): Promise<Design> 
   return { ...design, name: recording.start.name, scenarios: new Map(), decisions: new Map(), annotations: new Map() };
 }
 
-/** Records a URL shortener interview with all six phases, one event per minute, and an interviewer's private note. */
+/** Records a URL shortener interview with every phase, one event per minute, and an interviewer's private note. */
 export async function completeInterview(): Promise<Recording> {
   let recording = await startRecording();
   const reference = await referenceDesignFor(recording);
@@ -66,7 +66,6 @@ export async function completeInterview(): Promise<Recording> {
     });
 
   record(...(["users", "load", "latency"] as const).map((topic) => ({ type: "topic", topic }) as const));
-  record({ type: "phase", phase: "numbers" });
   for (const [number, value] of Object.entries({ reads: 35_000, writes: 3000, disk: 9e13 }))
     record({ type: "number", number, value });
   record({ type: "phase", phase: "draw" });
@@ -75,18 +74,16 @@ export async function completeInterview(): Promise<Recording> {
   record({ type: "phase", phase: "deepen" }, { type: "asked", asked: cacheFailureQuestion });
   record(
     { type: "answered", asked: cacheFailureQuestion.id, value: [1] },
-    { type: "revealed", asked: cacheFailureQuestion.id },
+    { type: "put-away", asked: cacheFailureQuestion.id },
   );
   recordDesignWithout(reference);
-  record({ type: "phase", phase: "break" });
   for (const curveball of recording.question.curveBalls.slice(0, 1))
     record(
       { type: "curve-ball", ball: curveball, effects: [{ type: "traffic", amount: 10 }] },
       { type: "over", ball: curveball.id },
     );
-  record({ type: "phase", phase: "close" });
   record(
-    { type: "note", id: "closing-weak", text: "The shards need the cache.", at: [], isPrivate: false },
+    { type: "note", id: "weakness", text: "The shards need the cache.", at: [], isPrivate: false },
     { type: "end" },
   );
   const note = {

@@ -8,6 +8,7 @@ import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { questionOf } from "./questions.ts";
 
+/** Needs no confirmed routes, and scores every estimate. */
 export async function startRecording(id = "url-shortener", level: Level = "senior"): Promise<Recording> {
   const question = await questionOf(id);
   const people = [{ id: candidate, name: "", role: "candidate" }] as const;
@@ -16,6 +17,10 @@ export async function startRecording(id = "url-shortener", level: Level = "senio
     question,
     level,
     minutes: 45,
+    plan: { topics: 3, failures: 3, missedTopics: [] },
+    assumesRoutes: true,
+    scoresVisibleEstimates: true,
+    requiresEstimates: true,
     startedAt: "2026-12-25T10:00:00.000Z",
     people,
     start: await loadInitialDesign(question),

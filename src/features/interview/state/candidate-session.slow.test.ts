@@ -25,7 +25,7 @@ import { candidate, type Recording } from "#src/features/interview/model/recordi
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "#src/features/interview/model/round/events.ts";
 import { probeIdOf } from "#src/features/interview/model/round/follow-up-question.ts";
-import { phaseSpansUntil, roundOf } from "#src/features/interview/model/round/interview-round.ts";
+import { phaseSpansUntil } from "#src/features/interview/model/round/interview-round.ts";
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import { interviewTasks } from "#src/features/interview/model/worker-tasks.ts";
 import { node, openSession } from "#tests/support/editor/session.ts";
@@ -204,9 +204,9 @@ function startDeepDives(recording: Recording, sketch = soundSketch) {
 
 const topic = ["deep-dive", "approach", "branch", "comparison"];
 
-test("waits for the routes, opens with a gap, and asks a third topic of an older plan only on request", async () => {
+test("waits for the routes, opens with a gap, and asks a topic beyond the plan only on request", async () => {
   const { open, confirm, answerUntil, questionKinds, practice } = startDeepDives(
-    { ...branching, seenQuestions: [] },
+    { ...branching, plan: { topics: 2, failures: 3, missedTopics: [] } },
     sketchWithGaps,
   );
   await seconds(5);
@@ -218,7 +218,7 @@ test("waits for the routes, opens with a gap, and asks a third topic of an older
   expect(open()?.id).toBe(`deep-dive ${deepDivesOf(branching.question)[2]?.id}`);
 });
 
-test("an older interview that's under way gets no gap, and keeps its three topics", async () => {
+test("an interview whose first topic is under way gets no gap, and keeps its three topics", async () => {
   const asked = deepDiveQuestion(required(deepDivesOf(branching.question)[0], "topic"));
   const running = appendSteps(branching, { type: "phase", phase: "deepen" }, { type: "asked", asked });
   const { confirm, answerUntil, questionKinds } = startDeepDives(running, sketchWithGaps);
@@ -257,17 +257,15 @@ test("hints on an open gap are about that gap, and don't repeat its question", a
   expect(open()?.text).not.toContain(hint.text);
 });
 
-test("continues a stored interview that stopped in a form, and shows what was typed", async () => {
+test("skips a topic that a message answered, and shows only its last revision", async () => {
   const [first, second] = deepDivesOf(branching.question);
-  const step = `deepen:${first?.id}`;
+  const item = `deepen:${first?.id}`;
   const stored = appendSteps(
     branching,
-    { type: "phase", phase: "close" },
-    { type: "entry", step, id: "choice", text: "A cou" },
-    { type: "entry", step, id: "choice", text: "A counter" },
-    { type: "locked", step },
+    { type: "phase", phase: "deepen" },
+    { type: "message", item, label: "Choice", text: "A cou" },
+    { type: "message", item, label: "Choice", text: "A counter" },
   );
-  expect(roundOf(stored.events).phase).toBe("deepen");
   expect(transcriptOf(stored).map(({ text }) => text)).toEqual([stored.question.asks, "Choice: A counter"]);
   const { confirm, answerUntil, questionKinds } = startDeepDives(stored);
   await confirm();

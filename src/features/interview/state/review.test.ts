@@ -74,11 +74,11 @@ test("reviewing an unfinished interview doesn't advance its clock", () => {
 test("a candidate in a second window sees no level until the interviewer shares scores or feedback", () => {
   const led = appendSteps({ ...complete, events: complete.events.slice(0, 1) }, { type: "lead", isLed: true });
   const score = {
-    type: "mark",
-    dimension: "data",
-    step: 3,
-    proposed: null,
-    words: "",
+    type: "note",
+    id: "score-data",
+    text: "Data: 3 of 4.",
+    at: [],
+    isScore: true,
     by: "interviewer",
     seq: 99,
     atMs: 0,

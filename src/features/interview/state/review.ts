@@ -80,7 +80,7 @@ export function startReview(
     const recording = log.by === candidate ? removePrivateEvents(full) : full;
     const { events } = recording;
     const round = roundOf(events);
-    const hasScores = events.some(({ type, by }) => type === "mark" && by !== candidate);
+    const hasScores = round.notes.some(({ isScore, by }) => isScore && by !== candidate);
     const isShared = hasScores || listFeedback(recording).length > 0;
     const isWithheld = membership === null ? round.isLed && !isShared : !membership.isHandedOver;
     const hidesRatings = log.by === candidate && (isWithheld || recording.question.copyOf !== undefined);

@@ -3,7 +3,12 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Connection } from "#src/editor/storage/connection.ts";
 import type { InterviewEventRecord, InterviewRecord, PlimsollDatabase } from "#src/editor/storage/database.ts";
-import { mergeEventLogs, printRecordingHeader } from "#src/features/interview/model/recording/recording.ts";
+import {
+  mergeEventLogs,
+  printRecordingHeader,
+  type Recording,
+} from "#src/features/interview/model/recording/recording.ts";
+import { hasOutdatedEdits, upgradeRecording } from "#src/features/interview/model/upgrade/upgrade-recording.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 
 /** A result from another rubric could contradict the review, so it's ignored until the review saves a new one. */
@@ -19,14 +24,21 @@ export function createInterviewStorage(connection: Connection, kinds: KindDirect
     rows: readonly InterviewEventRecord[],
   ): StoredInterview | null {
     try {
-      const { format: _, version: __, ...header } = JSON.parse(text);
+      const header = JSON.parse(text);
       const start = readStoredDesign(JSON.stringify(header.start), kinds);
+      if (!start.ok) return null;
       const events = mergeEventLogs(rows.map((row) => JSON.parse(row.text)));
       const metadata = { me, boardId, elapsedMs, ...(rubric === rubricVersion && result && { result }) };
-      return start.ok ? { recording: { ...header, start: start.value, events }, ...metadata } : null;
+      return { recording: upgradeRecording({ ...header, events }, start.value, kinds), ...metadata };
     } catch {
       return null;
     }
+  }
+
+  /** Returns the whole recording if a save must rewrite it. The caller's copy can lack private events. */
+  async function loadOutdated(database: PlimsollDatabase, record: InterviewRecord): Promise<Recording | undefined> {
+    if (!hasOutdatedEdits(JSON.parse(record.text))) return undefined;
+    return parseInterview(record, await eventsOf(database, record.id).toArray())?.recording;
   }
 
   const write = (operation: (database: PlimsollDatabase) => Promise<void>) =>
@@ -55,14 +67,16 @@ export function createInterviewStorage(connection: Connection, kinds: KindDirect
       write(async (database) => {
         const { id, question } = recording;
         const stored = await database.interviews.get(id);
+        const outdated = stored && (await loadOutdated(database, stored));
         // If the browser has lost the record, write all events again.
-        const events = stored === undefined ? recording.events : added;
+        const events = stored === undefined ? recording.events : [...(outdated?.events ?? []), ...added];
+        const storedText = outdated ? printRecordingHeader(outdated) : stored?.text;
         const designId = stored?.boardId === null ? null : metadata.boardId;
         await database.interviews.put({
           ...stored,
           id,
           name: question.title,
-          text: stored === undefined || isAmended ? printRecordingHeader(recording) : stored.text,
+          text: storedText === undefined || isAmended ? printRecordingHeader(recording) : storedText,
           ...metadata,
           boardId: designId,
         });

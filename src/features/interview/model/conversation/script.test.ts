@@ -54,8 +54,8 @@ test("a failure stops being due if the script reaches its last topic without it"
   expect([oneFailure, finished, led, start].map(countDueFailures)).toEqual([2, 1, 2, 3]);
 });
 
-test("a recording without a plan keeps its topics and its three failures", () => {
-  const stored = { ...start, ...listSeen([appendDeepDive(start)]) };
+test("a plan of two topics and three failures starts with the least seen topics", () => {
+  const stored = { ...start, plan: { ...start.plan, topics: 2 }, ...listSeen([appendDeepDive(start)]) };
   expect(plannedTopics(stored)).toEqual([two, three]);
   expect(promptsOf(stored)).toEqual(["topic", "failure", "topic", "failure", "failure"]);
   expect(plannedTopics(start)).toEqual([one, two, three]);

@@ -10,17 +10,15 @@ import type { InterviewEvent } from "../round/events.ts";
 import { type FollowUpQuestion, isGapQuestion } from "../round/follow-up-question.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { isKeyIdeaQuestion } from "../round/key-idea-question.ts";
-import { mainPhaseOf } from "../round/phases.ts";
+import { answersTo } from "../round/messages.ts";
 import { findOpenQuestion, isSettled } from "../round/prompt-state.ts";
 import { deepDiveStep } from "../round/step-state.ts";
 
 /** A gap in the diagram, an authored deep dive, an authored prose question, or a failure event. */
 export type PromptKind = "gap" | "topic" | "question" | "failure";
 
-type Plan = NonNullable<Recording["plan"]>;
-
 /** Returns what a new attempt stores about the earlier ones, which are newest first. */
-export function planAttempt(earlier: readonly Recording[]): Seen & { readonly plan: Plan } {
+export function planAttempt(earlier: readonly Recording[]): Seen & Pick<Recording, "plan"> {
   const rounds = earlier.map(({ events }) => roundOf(events));
   // Only the last attempt that reached a topic says whether it's still missed.
   const lastAttemptAt = (id: string): number => rounds.findIndex((round) => deepDiveProgress(round, id).prompt);
@@ -30,14 +28,9 @@ export function planAttempt(earlier: readonly Recording[]): Seen & { readonly pl
   return { ...listSeen(earlier), plan: { topics: 3, failures: 2, missedTopics: missed } };
 }
 
-/** A recording without a plan keeps the script of the release that made it, and so its scores. */
-function planOf({ plan, seenQuestions }: Recording): Plan {
-  return plan ?? { topics: seenQuestions === undefined ? 3 : 2, failures: 3, missedTopics: [] };
-}
-
 /** Topics with missed points come first, and then the least seen. */
 function orderTopics(recording: Recording): readonly DeepDive[] {
-  const { missedTopics } = planOf(recording);
+  const { missedTopics } = recording.plan;
   return deepDivesOf(recording.question)
     .toSorted(ascending(({ prompt }) => timesPrompted(recording, prompt)))
     .toSorted(ascending(({ id }) => Number(!missedTopics.includes(id))));
@@ -45,11 +38,13 @@ function orderTopics(recording: Recording): readonly DeepDive[] {
 
 /** Returns the topics that the interviewer raises unasked. */
 export const plannedTopics = (recording: Recording): readonly DeepDive[] =>
-  orderTopics(recording).slice(0, planOf(recording).topics);
+  orderTopics(recording).slice(0, recording.plan.topics);
 
-/** A stored interview can have topics that the candidate answered in a form. */
-export const openTopics = (recording: Recording, round: Round): readonly DeepDive[] =>
-  orderTopics(recording).filter(({ id }) => !deepDiveProgress(round, id).prompt && !round.locked.has(deepDiveStep(id)));
+/** Leaves out the topics that were asked, or that the candidate answered in a message. */
+export function openTopics(recording: Recording, round: Round): readonly DeepDive[] {
+  const isAnswered = (id: string): boolean => answersTo(recording.events, deepDiveStep(id)).length > 0;
+  return orderTopics(recording).filter(({ id }) => !deepDiveProgress(round, id).prompt && !isAnswered(id));
+}
 
 /** Returns the question's prose follow-ups that weren't asked yet. */
 export const openFollowUps = ({ question }: Recording, round: Round): readonly FollowUpQuestion[] =>
@@ -63,12 +58,12 @@ export const openFollowUps = ({ question }: Recording, round: Round): readonly F
 /** A question about a key idea is still part of reading the diagram. */
 function isOpener(event: InterviewEvent): boolean {
   if (event.type === "asked") return !isKeyIdeaQuestion(event.asked);
-  return ["curve-ball", "deep-dive-started", "locked"].includes(event.type);
+  return event.type === "curve-ball" || (event.type === "message" && event.item !== undefined);
 }
 
 /** Returns true from the start of the deep dives until their first question. */
 export function isOpening({ events }: Recording): boolean {
-  const start = events.findIndex((event) => event.type === "phase" && mainPhaseOf(event.phase) === "deepen");
+  const start = events.findIndex((event) => event.type === "phase" && event.phase === "deepen");
   return start !== -1 && !events.slice(start).some(isOpener);
 }
 
@@ -79,7 +74,7 @@ export function remainingPrompts(recording: Recording, round: Round): readonly P
   const prose = [...round.questions.values()].filter(
     ({ asked }) => !isPrediction(asked) && !deepDiveIdOf(asked) && !isGapQuestion(asked) && !isKeyIdeaQuestion(asked),
   );
-  const { topics, failures } = planOf(recording);
+  const { topics, failures } = recording.plan;
   const turns = Array.from({ length: Math.max(topics, failures) }, (_, index) => index);
   const rest = turns.flatMap((index) => {
     const dive = planned[index];
@@ -94,7 +89,7 @@ export function remainingPrompts(recording: Recording, round: Round): readonly P
 
 /** Returns the number of failures in the script, without those that it passed over because the design had no more. */
 export function countDueFailures(recording: Recording): number {
-  const { topics, failures } = planOf(recording);
+  const { topics, failures } = recording.plan;
   const round = roundOf(recording.events);
   const endsWithTopic = topics > failures && !round.isLed;
   const isAtEnd = remainingPrompts(recording, round).every((kind) => kind === "failure");

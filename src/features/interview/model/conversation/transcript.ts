@@ -1,6 +1,6 @@
 import { journeyPhrase, nodeName, nodeNames } from "#src/core/design/names.ts";
-import { findById, joinNonEmpty, keyBy } from "#src/core/util/collections.ts";
-import { capitalize, formatPercent } from "#src/core/util/format.ts";
+import { findById, joinNonEmpty } from "#src/core/util/collections.ts";
+import { formatPercent } from "#src/core/util/format.ts";
 import { findPrediction, predictionId } from "../curveballs/throw-curveball.ts";
 import { deepDiveIdOf, isApproach, isComparison, isTopicPrompt, unlistedReply } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
@@ -10,7 +10,7 @@ import { roleName } from "../questions/question-entities.ts";
 import { candidate, eventKey, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { isAnswerKey } from "../room/answer-key.ts";
-import { type EventOf, eventsOf, type InterviewEvent } from "../round/events.ts";
+import type { EventOf, InterviewEvent } from "../round/events.ts";
 import {
   type CandidateAnswer,
   type FollowUpQuestion,
@@ -20,8 +20,8 @@ import {
   isGapQuestion,
 } from "../round/follow-up-question.ts";
 import { phaseAt, type Round, roundOf } from "../round/interview-round.ts";
+import { withoutRevisedMessages } from "../round/messages.ts";
 import type { QuestionState, ThrownCurveball } from "../round/prompt-state.ts";
-import { entryKey } from "../round/step-state.ts";
 import { answerForTopic } from "../round/topics.ts";
 import { knownTopics } from "../steps/match-topics.ts";
 
@@ -63,7 +63,7 @@ export const withoutAutomaticChecks = (turns: readonly Turn[]): readonly Turn[] 
 /** Returns the whole conversation. It has no private events. */
 export function transcriptOf(recording: Recording): readonly Turn[] {
   const round = roundOf(recording.events);
-  const turns = withoutDrafts(recording.events).flatMap((event) =>
+  const turns = withoutRevisedMessages(recording.events).flatMap((event) =>
     linesOf(event, recording, round).map((line, index) => ({
       ...line,
       key: `${eventKey(event)} ${index}`,
@@ -74,29 +74,17 @@ export function transcriptOf(recording: Recording): readonly Turn[] {
   return [prompt, ...turns].filter(({ text, verdict }) => text !== "" || verdict !== undefined);
 }
 
-/** Stored interviews can have form fields, with an event for each edit. */
-function withoutDrafts(events: readonly InterviewEvent[]): readonly InterviewEvent[] {
-  const latest = keyBy(eventsOf(events, "entry"), ({ step, id }) => entryKey(step, id));
-  return events.filter((event) => event.type !== "entry" || latest.get(entryKey(event.step, event.id)) === event);
-}
-
 function linesOf(event: InterviewEvent, recording: Recording, round: Round): readonly Line[] {
   if (isAnswerKey(event)) return [];
   switch (event.type) {
     case "message":
-      return [event.by === candidate && !event.isAutomatic ? fromCandidate(event.text) : fromInterviewer(event.text)];
-    case "inquiry":
-      return [fromCandidate(event.text)];
+      return [messageLine(event)];
     case "topic":
     case "assumption":
       return clarificationLines(event, recording, round);
     case "role":
     case "rate":
       return [fromCandidate(event.by === candidate ? describeConfirmation(event, recording) : "")];
-    case "entry":
-      return [fromCandidate(describeEntry(event, recording))];
-    case "deep-dive-started":
-      return [fromInterviewer(event.prompt)];
     case "hint":
       return [fromInterviewer(`${event.level === solutionLevel ? "Solution" : "Hint"}: ${event.text}`)];
     case "asked":
@@ -112,6 +100,11 @@ function linesOf(event: InterviewEvent, recording: Recording, round: Round): rea
     default:
       return [];
   }
+}
+
+function messageLine({ by, isAutomatic, label, text }: EventOf<"message">): Line {
+  const labeled = text && joinNonEmpty([label, text], ": ");
+  return by === candidate && !isAutomatic ? fromCandidate(labeled) : fromInterviewer(labeled);
 }
 
 function questionLines(question: FollowUpQuestion): readonly Line[] {
@@ -139,10 +132,6 @@ function describeNoFact(recording: Recording): string {
   return knownTopics(recording).length > 0
     ? "I found no fact that matches that question. Ask it in other words, or pick a topic."
     : "The prompt doesn't say. Write down what you assume.";
-}
-
-function describeEntry({ id, text }: EventOf<"entry">, { question }: Recording): string {
-  return text && `${findById(question.numbers, id)?.asks ?? capitalize(id.replaceAll("-", " "))}: ${text}`;
 }
 
 function describeConfirmation(event: EventOf<"role" | "rate">, recording: Recording): string {

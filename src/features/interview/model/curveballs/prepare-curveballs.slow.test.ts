@@ -77,18 +77,12 @@ test("a second live attempt gets three failures that the first didn't have", () 
   expect(second.filter((event) => event.prediction !== null && !first.includes(event))).toHaveLength(3);
 });
 
-test("an older live recording gets the authored main events, and then the least seen", () => {
-  const seenCurveballs = ["lock-down", "faster-updates"];
-  const order = idsOf(nextCurveballs(events, live, { ...recording, seenCurveballs }));
-  expect([order[0], order.at(-1)]).toEqual(seenCurveballs);
-});
-
 test("an interviewer can take down a whole replicated database", () => {
   const event = prepareFailure({ ...request, nodeId: "rides-db", type: "down" }) ?? expect.unreachable();
   expect([event.curveball.says, outcomesOf(event)]).toEqual(["All of Rides DB goes down.", ["fails"]]);
 });
 
-test("a curveball from an older question file keeps its own pass criteria", () => {
+test("a curveball without a journey has its own pass criteria", () => {
   const holdsWith = (atLeast: number) => {
     const expects = [{ type: "figure", figure: "answered", journey: "estimate", atLeast }] as const;
     const curveball = { id: "old", phase: "break", says: "Maps is flaky.", expects } as const;

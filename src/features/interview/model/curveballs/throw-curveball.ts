@@ -56,9 +56,7 @@ export function nextCurveballs(
   }
   // A new requirement can't be undone, so it's a main event only if the author made it one.
   const eligible = curveballs.filter(({ prediction }, index) => prediction !== null || index < mainEventCount);
-  // An older recording keeps the authored main events.
-  const ordered = seen.seenQuestions === undefined ? eligible : eligible.toSorted(leastSeen);
-  const main = ordered.slice(0, mainEventCount);
+  const main = eligible.toSorted(leastSeen).slice(0, mainEventCount);
   const extras = excluding(curveballs, main).sort(leastSeen);
   return [...main, ...extras].filter(isUnused);
 }

@@ -58,7 +58,7 @@ export function analyzeRecording(
   const designAt = createReplay(recording);
   const snapshotTimes = unique([0, ...stableSnapshotTimes(recording.events)]).toReversed();
   const { question } = recording;
-  // Earlier versions use the final confirmations, because the candidate confirms a path after drawing it.
+  // Earlier snapshots use the final confirmations, because the candidate confirms a path after drawing it.
   const confirmations = confirmationsOf(recording, lastDesign(recording));
   const repairs = repairsOf(recording, lastDesign(recording));
   const analyzeAt = (atMs: number) =>

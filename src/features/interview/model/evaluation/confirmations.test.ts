@@ -25,7 +25,7 @@ const drawn = appendDrawing(
   "Browsers -> gateway -> redirect service, shorten service\nredirect service -> redis, postgres\nshorten service -> postgres",
 );
 const confirmed = confirmAllPaths(drawn);
-/** Earlier releases confirmed a route without storing it. */
+/** Confirms a route without storing it. */
 const unstored = appendSteps(
   drawn,
   ...["redirect", "shorten"].map((journey) => {
@@ -78,10 +78,10 @@ test("a repair question starts with its paths confirmed", async () => {
   expect(new Set(statuses)).toEqual(new Set(["confirmed"]));
 });
 
-test("every guess counts as confirmed in a version 1 recording", () => {
-  const { steps: _steps, ...old } = drawn;
-  expect(confirmationsFor(old)).toBeUndefined();
-  expect(statusesOf(old)).toEqual({ redirect: "confirmed", shorten: "confirmed" });
+test("every guess counts as confirmed if the recording assumes its routes", () => {
+  const assumed = { ...drawn, assumesRoutes: true };
+  expect(confirmationsFor(assumed)).toBeUndefined();
+  expect(statusesOf(assumed)).toEqual({ redirect: "confirmed", shorten: "confirmed" });
 });
 
 test("routes need no confirmation once a person has led the interview, and answers still apply", () => {

@@ -31,9 +31,9 @@ export interface PathState {
   readonly path: JourneySteps | null;
 }
 
-/** Guesses count as confirmed in version 1 recordings, and once a person has led the interview. */
-const requiresConfirmation = ({ steps, events }: Recording): boolean =>
-  steps !== undefined && !events.some((event) => event.type === "lead" && event.isLed);
+/** Guesses count as confirmed if the recording says so, and once a person has led the interview. */
+const requiresConfirmation = ({ assumesRoutes, events }: Recording): boolean =>
+  !assumesRoutes && !events.some((event) => event.type === "lead" && event.isLed);
 
 function tracePath(design: Design, journey: string): JourneySteps | "missing" | "invalid" {
   const routing = traceRouting(design, catalog);

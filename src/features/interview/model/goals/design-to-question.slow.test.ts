@@ -33,7 +33,7 @@ test.each(["first-sketch", "storefront-pods", "video-doorbell"])(
     const request = { question, design: await loadReferenceDesign(question), spec: await loadSpec(question) };
     const unmet = evaluateDesign(request).conditions.filter(({ result }) => result.holds !== true);
     expect(unmet.map((condition) => condition.id)).toEqual([]);
-    expect(question.data).not.toEqual([]);
+    expect(question.entities?.length).toBeGreaterThan(0);
   },
 );
 
@@ -56,11 +56,11 @@ test("the design's own flaws are listed, and a design without traffic is rejecte
 });
 
 test("an unnamed design asks for a system, and data that is only written must be stored", () => {
-  const { asks, data } = toQuestion(
+  const { asks, entities } = toQuestion(
     drawOn(emptyDesign("Untitled design"), "journey Log: writes 5/s { users -> api -> postgres }"),
   );
   expect(asks).toBe("Design a system. It must support “Log”.");
-  expect(data).toMatchObject([{ producedBy: ["log"], neededBy: [] }]);
+  expect(entities).toMatchObject([{ writtenBy: ["log"], readBy: [] }]);
 });
 
 test("a question has no notes, views, proposals, or former names, and its goals follow a renamed journey", () => {

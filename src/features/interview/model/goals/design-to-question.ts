@@ -5,7 +5,7 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { journeyPhrase } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { descending, excluding, indexById, unique } from "#src/core/util/collections.ts";
+import { descending, excluding, indexById, keyBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -14,10 +14,20 @@ import { type AnalyzedDesign, analyzeForEvaluation, connectedJourneys, roleOf } 
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { fillsAny, sharedRoles } from "../evaluation/roles/shared-roles.ts";
 import { openSketch } from "../questions/prompt-question.ts";
-import type { Condition, DataFlow, Question } from "../questions/question.ts";
+import type { Condition, Question, QuestionEntity } from "../questions/question.ts";
+import { durableStores, transientStores } from "../questions/question-entities.ts";
 import { readQuestion } from "../questions/read-question.ts";
 import { answerForTopic, targetTopics } from "../round/topics.ts";
 import { type Goal, goalsToQuestion } from "./goals.ts";
+
+/** Records that must get from the journeys that produce them to those that need them. */
+interface DataFlow {
+  readonly name: string;
+  /** Empty if the records come from outside the question's journeys. */
+  readonly producedBy: readonly string[];
+  readonly neededBy: readonly string[];
+  readonly isTransient?: boolean;
+}
 
 /**
  * Returns a question file whose reference is the design, and the checks that the design itself misses. Goals are about
@@ -73,7 +83,7 @@ export function designToQuestion(
     paths: Object.fromEntries(
       reports.map(({ id }) => [id, { isPublic: publicIds.includes(id), hints: findHints(analyzed, data, id) }]),
     ),
-    data,
+    entities: data.map(toEntity),
     expects: [...base.expects, ...calls],
   };
   const missed = evaluateDesign({ design, question, spec }).conditions.filter(({ result }) => result.holds === false);
@@ -136,7 +146,7 @@ function findDataFlows(analyzed: AnalyzedDesign, names: (ids: readonly string[])
   const writers = journeysAt(analyzed, "write", (id) => databases.has(id));
   const toFlow = (producedBy: string[], neededBy: string[]): DataFlow => {
     const name = producedBy.length === 0 ? "stored records" : `records from ${names(producedBy)}`;
-    return { id: `${producedBy} ${neededBy}`, name: name.slice(0, limits.labelLength), producedBy, neededBy };
+    return { name: name.slice(0, limits.labelLength), producedBy, neededBy };
   };
   const flows = [...design.nodes.values()].flatMap((store) => {
     if (!["store", "replica"].includes(roleOf(analyzed, store.id) ?? "") && store.kind !== "cache") return [];
@@ -156,7 +166,19 @@ function findDataFlows(analyzed: AnalyzedDesign, names: (ids: readonly string[])
   for (const id of unique([...readers, ...writers]))
     if (!sharing.includes(id)) flows.push(writers.includes(id) ? toFlow([id], []) : toFlow([], [id]));
   const durableLast = flows.toSorted(descending(({ isTransient = false }) => Number(isTransient)));
-  return [...indexById(durableLast).values()].map((flow, index) => ({ ...flow, id: `data-${index + 1}` }));
+  return [...keyBy(durableLast, ({ producedBy, neededBy }) => `${producedBy} ${neededBy}`).values()];
+}
+
+function toEntity({ name, producedBy, neededBy, isTransient }: DataFlow, index: number): QuestionEntity {
+  return {
+    id: `data-${index + 1}`,
+    name,
+    plural: name,
+    isUnnamed: true,
+    writtenBy: producedBy,
+    readBy: neededBy,
+    stores: isTransient ? [...durableStores, ...transientStores] : durableStores,
+  };
 }
 
 /** An answer can use any vendor, and can call it sync or async. */

@@ -12,7 +12,6 @@ import { analyzeRecording } from "../evaluation/analyze-recording.ts";
 import { dimensions, levels } from "../questions/question.ts";
 import { questionEntries } from "../questions/question-catalog.ts";
 import type { Recording } from "../recording/recording.ts";
-import { areaOf } from "../rubric/areas.ts";
 import { summarizeInterview } from "../rubric/summarize-interview.ts";
 import { conceptsOf, conceptTitles } from "./concepts.ts";
 import { findChanges, practiceQuestions, suggestQuestion, toResult } from "./progress.ts";
@@ -23,9 +22,9 @@ const poorDesign = finish(appendDeepDive(appendSketch(started, "poor"), right, r
 const poorAnswer = finish(appendDeepDive(appendSketch(started, "textbook"), right, wrong));
 
 test("reports a better design as improved, and a wrong deep dive as worse", () => {
-  const areasOf = (isMet: boolean) => new Set(findChanges(poorDesign, poorAnswer, isMet).map(areaOf));
-  expect(areasOf(true)).toEqual(new Set(["diagram"]));
-  expect(areasOf(false)).toEqual(new Set(["follow-ups"]));
+  const kindsOf = (isMet: boolean) => new Set(findChanges(poorDesign, poorAnswer, isMet).map(({ kind }) => kind));
+  expect(kindsOf(true)).toEqual(new Set(["condition"]));
+  expect(kindsOf(false)).toEqual(new Set(["step"]));
 });
 
 test.each([true, false])("ignores checks that are unchanged or new (met: %s)", (isMet) => {

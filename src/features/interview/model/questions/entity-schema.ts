@@ -12,6 +12,8 @@ export const entitySchema = recordOf({
   name: label,
   /** As in a sentence: "bookings". */
   plural: label,
+  /** True if the names only describe the records, such as "stored records", so no store is matched by them. */
+  isUnnamed: optional(flag),
   /** The model answer lists the entities that have a key. */
   key: optional(label),
   fields: optional(listOf(longText, maxItems)),

@@ -1,9 +1,9 @@
 import { analyticsKinds, messageBrokerKinds } from "#library/families.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { onlyItem, unique } from "#src/core/util/collections.ts";
 import { mapJourneys } from "./map-design.ts";
-import type { Question, SharedRoleId, Test } from "./question.ts";
-import { dataFlowsOf } from "./question-entities.ts";
+import type { Question, QuestionEntity, SharedRoleId, Test } from "./question.ts";
+import { entitiesOf, isMemoryEnough, writersOf } from "./question-entities.ts";
 
 /** The component types that only some journeys use. Any journey can use a database or a service. */
 const kindsByRole: Readonly<Partial<Record<SharedRoleId, readonly string[]>>> = {
@@ -29,8 +29,12 @@ export function sharedRolesIn({ roles = [] }: Question, parts: readonly string[]
   });
 }
 
+/** Returns the ID of the role or shared role that must store an entity, if there's no choice. */
+const onlyStoreOf = ({ role, stores = [] }: QuestionEntity): string | undefined => role ?? onlyItem(stores);
+
 function keywordsOf(question: Question, { id: journey, operation }: Journey): readonly string[] {
-  const data = dataFlowsOf(question);
+  const written = entitiesOf(question).filter((entity) => writersOf(entity, question).includes(journey));
+  const read = entitiesOf(question).filter(({ readBy }) => readBy?.includes(journey));
   const { hints = [], isPublic = false } = question.paths?.[journey] ?? {};
   const roles = (question.roles ?? []).filter(({ journeys }) => journeys?.includes(journey));
   const tests = question.expects
@@ -47,16 +51,15 @@ function keywordsOf(question: Question, { id: journey, operation }: Journey): re
       ...(operation === "write" && limited.includes("database") ? ["cache"] : []),
     ];
   });
-  const stores = data.flatMap(({ role, producedBy, neededBy }) =>
-    role && [...producedBy, ...neededBy].includes(journey) ? role : [],
-  );
+  const used = entitiesOf(question).filter((entity) => written.includes(entity) || read.includes(entity));
+  const stores = used.flatMap((entity) => onlyStoreOf(entity) ?? []);
   const required = [...needed, ...stores, ...roles.flatMap(({ types }) => types)];
   // A journey needs the type "cache" only if no database would do, because its writes then skip unnamed databases.
   const isInMemory = ![
     ...tests.flatMap((test) => (test.type === "has" ? test.parts : [])),
     ...roles.flatMap(({ types }) => types),
   ].some((id) => id.endsWith("database"));
-  const isDurable = data.some(({ producedBy, isTransient }) => producedBy.includes(journey) && !isTransient);
+  const isDurable = written.some((entity) => !isMemoryEnough(entity));
   const kinds = required.flatMap((id) =>
     id === "cache" && (!isInMemory || isDurable) ? [] : (kindsByRole[id as SharedRoleId] ?? []),
   );
@@ -65,9 +68,7 @@ function keywordsOf(question: Question, { id: journey, operation }: Journey): re
     (word) => word !== "cache" && word !== "cdn",
   );
   const traits = [
-    ...data.flatMap(({ producedBy, neededBy }) =>
-      neededBy.includes(journey) ? ["stored-data", ...producedBy.map((id) => `from-${id}`)] : [],
-    ),
+    ...read.flatMap((entity) => ["stored-data", ...writersOf(entity, question).map((id) => `from-${id}`)]),
     ...(tests.some((test) => test.type === "figure" && test.figure === "visits") && operation === "write"
       ? ["in-memory"]
       : []),

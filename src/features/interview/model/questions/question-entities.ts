@@ -1,6 +1,6 @@
 import { compareNames } from "#src/analysis/inference/names/role-hints.ts";
 import type { ModelAnswer } from "./model-answer.ts";
-import type { DataFlow, Question, QuestionEntity, Role, SharedRoleId } from "./question.ts";
+import type { Question, QuestionEntity, Role, SharedRoleId } from "./question.ts";
 
 export const durableStores: readonly SharedRoleId[] = [
   "database",
@@ -10,9 +10,11 @@ export const durableStores: readonly SharedRoleId[] = [
   "coordinator",
 ];
 
-/** Returns the entities that a diagram is checked for. Earlier releases' questions describe them in `data`. */
-export function entitiesOf(question: Question): readonly QuestionEntity[] {
-  const entities = question.entities ?? (question.data ?? []).map((flow) => flowToEntity(flow, question));
+/** These also suit records that need no durable copy. */
+export const transientStores: readonly SharedRoleId[] = ["cache", "queue", "service"];
+
+/** Returns the entities that a diagram is checked for. */
+export function entitiesOf({ entities = [] }: Question): readonly QuestionEntity[] {
   return entities.filter(({ writtenBy = [], readBy = [] }) => writtenBy.length + readBy.length > 0);
 }
 
@@ -56,22 +58,6 @@ export function isMemoryEnough({ stores = durableStores, namedStores = [] }: Que
   return [...stores, ...namedStores].includes("cache") || stores.includes("service");
 }
 
-function flowToEntity(flow: DataFlow, { roles = [] }: Question): QuestionEntity {
-  const { id, name, producedBy, neededBy, via, isTransient } = flow;
-  const role = roles.find((each) => each.id === flow.role);
-  const types = role?.types ?? (flow.role === undefined ? durableStores : [flow.role as SharedRoleId]);
-  return {
-    id,
-    name,
-    plural: name,
-    writtenBy: producedBy,
-    readBy: neededBy,
-    stores: isTransient ? [...types, "cache", "queue", "service"] : types,
-    ...(via && { via }),
-    ...(role && { role: role.id, namedStores: role.namedTypes ?? [], hints: role.hints ?? [] }),
-  };
-}
-
 /** Adds what follows from the entities: the roles of their stores, and the model answer's table. */
 export function withEntityFields(question: Question): Question {
   const { entities, roles, answer } = question;
@@ -107,25 +93,4 @@ function entityTable(entities: readonly QuestionEntity[]): NonNullable<ModelAnsw
   return entities.flatMap(({ name, key, fields = [], store = "" }) =>
     key === undefined ? [] : { name, key, fields, store },
   );
-}
-
-/** Describes the entities in the released `data` format, for route keywords and for a question's JSON. */
-export function dataFlowsOf(question: Question): readonly DataFlow[] {
-  if (question.entities === undefined) return question.data ?? [];
-  return entitiesOf(question).map((entity) => {
-    const role = entity.role ?? (entity.stores?.length === 1 ? entity.stores[0] : undefined);
-    return {
-      id: entity.id,
-      name: entity.plural,
-      producedBy: writersOf(entity, question),
-      neededBy: entity.readBy ?? [],
-      ...(role !== undefined && { role }),
-      ...(entity.via && { via: entity.via }),
-      ...(isMemoryEnough(entity) && { isTransient: true }),
-    };
-  });
-}
-
-export function withDataFlows(question: Question): Question {
-  return question.entities === undefined ? question : { ...question, data: dataFlowsOf(question) };
 }

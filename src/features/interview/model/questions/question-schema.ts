@@ -83,20 +83,6 @@ const role = recordOf({
   needsInput: optional(flag),
 });
 
-/** A kind of data, such as "links", that must get from the journeys that produce it to those that need it. */
-export const dataFlow = recordOf({
-  id: idSchema,
-  name: label,
-  /** Empty if the data comes from outside the question's journeys. */
-  producedBy: ids,
-  neededBy: ids,
-  role: optional(idSchema),
-  /** If the design has any of these, such as the worker that computes the data, it must pass through one. */
-  via: optional(parts),
-  /** True if the data needs no durable copy. */
-  isTransient: optional(flag),
-});
-
 /** An idea that a general-purpose component, such as a cache, can suggest but not show. */
 const keyIdea = recordOf({
   id: idSchema,
@@ -127,8 +113,6 @@ export const questionSchema = recordOf({
   /** If present, even if empty, a design is evaluated as a sketch. Otherwise, it's evaluated as drawn. */
   roles: optional(listOf(role, maxItems)),
   entities: optional(listOf(entitySchema, maxItems)),
-  /** The format of earlier releases, which is used only if `entities` is absent. */
-  data: optional(listOf(dataFlow, maxItems)),
   /** Hints for route inference, by journey ID. A CDN can serve a public journey. A durable one can't lose a write. */
   paths: optional(
     v.record(idSchema, recordOf({ hints, isPublic: optional(flag), isDurable: optional(flag) }), "an object"),
@@ -163,4 +147,6 @@ export const questionSchema = recordOf({
   ),
   /** In a take-home copy, identifies the full question: a built-in one by its ID, and any other by its checksum. */
   copyOf: optional(idSchema),
+  /** Another checksum that a take-home copy of this question can have as its `copyOf`. */
+  knownAs: optional(idSchema),
 });

@@ -1,7 +1,7 @@
 import type { DesignNode, Journey, Requirements } from "#src/core/design/document.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
 import type { entitySchema } from "./entity-schema.ts";
-import type { dataFlow, questionSchema } from "./question-schema.ts";
+import type { questionSchema } from "./question-schema.ts";
 import type { simpleTests } from "./test-schema.ts";
 
 export const levels = ["junior", "mid", "senior", "staff"] as const;
@@ -105,7 +105,6 @@ export type SharedRoleId = (typeof sharedRoleIds)[number];
 export type Question = Parsed<typeof questionSchema>;
 export type Role = NonNullable<Question["roles"]>[number];
 export type QuestionEntity = Parsed<typeof entitySchema>;
-export type DataFlow = Parsed<typeof dataFlow>;
 export type Effect = NonNullable<Curveball["effects"]>[number];
 export type Condition = Question["expects"][number];
 export type KeyIdea = NonNullable<Question["keyIdeas"]>[number];
@@ -137,7 +136,7 @@ export interface TemplateSubset {
   readonly keep?: readonly string[];
 }
 
-/** Returns true if the question has no journeys. They're set before the start, except in an older recording. */
+/** Returns true if the question has no journeys. They then come from the prompt or from the design. */
 export const hasOwnJourneys = ({ board }: Question): boolean => "journeys" in board && board.journeys.length === 0;
 
 export const ownJourneyId = (index: number): string => `own-${index + 1}`;

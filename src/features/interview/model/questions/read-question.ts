@@ -9,10 +9,11 @@ import { type Path, quote, type ValidationError, ValidationErrorList } from "#sr
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { type StoredQuestion, storedQuestionSchema } from "../upgrade/stored-schemas.ts";
+import { upgradeQuestion } from "../upgrade/upgrade-question.ts";
 import { openSketch, promptQuestion } from "./prompt-question.ts";
 import { type Question, sharedRoleIds } from "./question.ts";
 import { withEntityFields } from "./question-entities.ts";
-import { questionSchema } from "./question-schema.ts";
 
 type Report = (path: Path, message: string, expected: string) => void;
 
@@ -23,17 +24,18 @@ export function readQuestion(text: string): Result<Question, readonly Problem[]>
   const parsed = parseJsonText(text);
   if (!parsed.ok) return parsed;
   const errors = new ValidationErrorList();
-  const shaped = checkShape(questionSchema, withDefaults(parsed.value.value), [], errors);
-  const question = shaped && withEntityFields(shaped);
+  const shaped = checkShape(storedQuestionSchema, withDefaults(parsed.value.value), [], errors);
+  const stored = shaped && { ...shaped, ...withEntityFields(shaped) };
   const report: Report = (path, message, expected) => errors.add({ code: "bad-value", path, message, expected });
-  if (question !== null) {
-    validateContent(question, report);
-    validateEntities(question, report);
-    validateModelAnswer(question, (path, ...problem) => report(["answer", ...path], ...problem));
+  if (stored !== null) {
+    validateContent(stored, report);
+    validateEntities(stored, report);
+    validateModelAnswer(stored, (path, ...problem) => report(["answer", ...path], ...problem));
   }
-  const validationErrors = [...(question === null ? [] : validateQuestionSpec(question)), ...errors.all];
-  if (question === null || validationErrors.length > 0)
+  const validationErrors = [...(stored === null ? [] : validateQuestionSpec(stored)), ...errors.all];
+  if (stored === null || validationErrors.length > 0)
     return fail(validationErrors.map((error) => ({ ...toFileProblem(error), ...parsed.value.locate(error) })));
+  const question = upgradeQuestion(stored, kindDirectory);
   const { reference } = question;
   const read = reference && "design" in reference ? readDesignValue(reference.design, kindDirectory) : null;
   if (read?.ok !== false) return succeed(question);
@@ -51,7 +53,7 @@ function withDefaults(file: unknown): unknown {
   return { ...defaults, ...(!("board" in file) && openSketch), ...file };
 }
 
-function validateContent(question: Question, report: Report): void {
+function validateContent(question: StoredQuestion, report: Report): void {
   const { board, roles = [], data = [] } = question;
   for (const key of ["title", "asks"] as const)
     if (question[key].trim() === "") report([key], `"${key}" is empty.`, "some text");

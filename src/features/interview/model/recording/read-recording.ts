@@ -13,8 +13,9 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { validateQuestionSpec } from "../questions/read-question.ts";
 import type { InterviewEvent } from "../round/events.ts";
+import { storedRecordingSchema } from "../upgrade/stored-schemas.ts";
+import { upgradeRecording } from "../upgrade/upgrade-recording.ts";
 import { candidate, type Recording } from "./recording.ts";
-import { recordingSchema } from "./recording-schema.ts";
 
 const bounds = { textLength: limits.textLength, values: 2_000_000 } as const;
 /**
@@ -36,16 +37,16 @@ export function readRecording(text: string): Result<Recording, readonly Problem[
   const blocked = checkValueLimits(value, bounds.values);
   if (blocked !== null) return reject([blocked]);
   const errors = new ValidationErrorList();
-  const file = checkShape(recordingSchema, value, [], errors);
+  const file = checkShape(storedRecordingSchema, value, [], errors);
   if (file === null) return reject(errors.all);
-  const { format: _, version: __, ...head } = file;
   const start = readDesignValue(file.start, kindDirectory);
   if (!start.ok) return fail(start.problem.map((problem) => ({ ...problem, path: `$.start${problem.path.slice(1)}` })));
+  const recording = upgradeRecording(file, start.value, kindDirectory);
   const validationErrors = [
-    ...validateQuestionSpec(file.question).map((error) => ({ ...error, path: ["question", ...error.path] })),
-    ...validateEventLog(start.value, file.events),
+    ...validateQuestionSpec(recording.question).map((error) => ({ ...error, path: ["question", ...error.path] })),
+    ...validateEventLog(recording.start, recording.events),
   ];
-  return validationErrors.length > 0 ? reject(validationErrors) : succeed({ ...head, start: start.value });
+  return validationErrors.length > 0 ? reject(validationErrors) : succeed(recording);
 }
 
 /** Replays the events and returns only the first error, because later errors would be side effects of it. */

@@ -3,6 +3,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
+import { checksum } from "#src/core/util/checksum.ts";
 import { keyBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { buildRecordingText } from "#src/features/backup/model/recording-text.ts";
@@ -16,7 +17,7 @@ import { lastDesign } from "./replay.ts";
 export const candidate = "candidate";
 
 /** An interview, stored as an initial design and an append-only event log. */
-export interface Recording extends Omit<Parsed<typeof recordingSchema>, "format" | "version" | "question" | "events"> {
+export interface Recording extends Omit<Parsed<typeof recordingSchema>, "question"> {
   /** The full question is embedded so that the recording stays readable if the question bank changes. */
   readonly question: Question;
   readonly start: Design;
@@ -61,10 +62,12 @@ export function stableStringify(value: unknown): string {
   );
 }
 
+export const questionChecksum = (question: Question): string => checksum(stableStringify(question));
+
 /** Serializes everything except the events as one JSON object. */
 export function printRecordingHeader({ events: _, start, ...head }: Recording): string {
   const rest = stableStringify({ ...head, start: JSON.parse(printDesignFile(start)) });
-  return `{"format":"plimsoll-interview","version":${head.steps === undefined ? 1 : 2},${rest.slice(1)}`;
+  return `{"format":"plimsoll-interview","version":2,${rest.slice(1)}`;
 }
 
 export function printRecording(recording: Recording): string {

@@ -1,10 +1,9 @@
-import { checksum } from "#src/core/util/checksum.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { expectedRolesOf } from "../evaluation/sketch/find-unneeded.ts";
 import type { ModelAnswer } from "../questions/model-answer.ts";
 import { type Question, type QuestionEntity, sharedRoleIds, topics } from "../questions/question.ts";
 import { entitiesOf, lineageOf } from "../questions/question-entities.ts";
-import { candidate, type Recording, specOf, stableStringify } from "../recording/recording.ts";
+import { candidate, questionChecksum, type Recording, specOf } from "../recording/recording.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
 import { currentSpec } from "../round/requirement-changes.ts";
 import { answerForTopic, withheldPlaceholder } from "../round/topics.ts";
@@ -37,8 +36,6 @@ export function disclosedQuestion(recording: Recording, round: Round): Question 
     facts: Object.fromEntries(facts),
   };
 }
-
-export const questionChecksum = (question: Question): string => checksum(stableStringify(question));
 
 /** Keeps the facts, rates, and deep dive prompts, because no interviewer is there to disclose them. */
 export function takeHomeCopy(question: Question, copyOf = questionChecksum(question)): Question {

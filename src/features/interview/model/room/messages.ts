@@ -1,12 +1,29 @@
 import * as v from "valibot";
+import { kindDirectory } from "#library/catalog.ts";
+import { currentVersion } from "#src/core/design/design-schema.ts";
 import { checkValueLimits } from "#src/core/design/file/check-shape.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
 import { idSchema, label, listOf } from "#src/core/design/schema-builders.ts";
-import { questionSchema } from "../questions/question-schema.ts";
 import { validateQuestionSpec } from "../questions/read-question.ts";
-import { elapsedMsSchema, eventsSchema, maxInterviewEvents } from "../round/event-schema.ts";
+import { elapsedMsSchema, maxInterviewEvents } from "../round/event-schema.ts";
+import type { InterviewEvent } from "../round/events.ts";
 import { interviewLengths } from "../round/phases.ts";
+import { storedEventsSchema, storedQuestionSchema } from "../upgrade/stored-schemas.ts";
+import { upgradeEvent } from "../upgrade/upgrade-event.ts";
+import { upgradeQuestion } from "../upgrade/upgrade-question.ts";
 import { receiptSchema } from "./receipt.ts";
+
+/** A message doesn't state its design format, and has no question to label an event with. */
+const eventContext = { version: currentVersion, kinds: kindDirectory, numbers: [] };
+
+const eventsSchema = v.pipe(
+  storedEventsSchema,
+  v.transform((events): readonly InterviewEvent[] => events.map((event) => upgradeEvent(event, eventContext))),
+);
+const questionSchema = v.pipe(
+  storedQuestionSchema,
+  v.transform((question) => upgradeQuestion(question, kindDirectory)),
+);
 
 /** All participants communicate only with the host, the interviewer who opened the room. */
 const messageSchema = v.variant("type", [

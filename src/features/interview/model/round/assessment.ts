@@ -38,17 +38,3 @@ export type Check = Pick<Assessment, "isMet" | "evidence" | "advice"> & Partial<
 /** One miss decides the result. Otherwise, it's null while any result is undecided. */
 export const allMet = (results: readonly Pick<Assessment, "isMet">[]): boolean | null =>
   results.some(({ isMet }) => isMet === false) ? false : results.every(({ isMet }) => isMet) || null;
-
-export const dimensionTitles: Readonly<Record<Dimension, string>> = {
-  scope: "Requirements",
-  numbers: "Estimation",
-  structure: "Architecture",
-  data: "Data",
-  scale: "Scalability",
-  failure: "Reliability",
-  reasons: "Trade-offs",
-  communication: "Communication",
-};
-
-/** The manual scores that older recordings contain. */
-export const rubricScores = [1, 2, 3, 4] as const;

@@ -20,9 +20,9 @@ import {
   recordOf,
 } from "#src/core/design/schema-builders.ts";
 import { curveballSchema } from "../questions/curveball-schema.ts";
-import { type Curveball, dimensions, phases, topics } from "../questions/question.ts";
-import { rubricScores } from "./assessment.ts";
+import { type Curveball, dimensions, topics } from "../questions/question.ts";
 import { estimateUnits } from "./estimates.ts";
+import { mainPhases } from "./phases.ts";
 
 export const maxInterviewEvents = 20_000;
 
@@ -35,7 +35,6 @@ const curveball: v.GenericSchema<unknown, Curveball> = curveballSchema;
 const effects: v.GenericSchema<unknown, readonly ScenarioEffect[]> = listOf(effectSchema, limits.nodes);
 const isCorrection = optional(flag);
 const optionIndexes = listOf(integerIn({ least: 0 }), limits.journeys);
-const step = v.nullable(v.picklist(rubricScores, "1, 2, 3, 4, or null"));
 
 type FieldsByType = Readonly<Record<string, v.ObjectEntries>>;
 
@@ -78,8 +77,6 @@ export const followUpSchema = recordOf({
   feedback: optional(listOf(longText, limits.journeys)),
   /** The design idea that a wrong answer misses, as an instruction. */
   idea: optional(longText),
-  /** Only older recordings have this. */
-  explained: optional(listOf(longText, limits.journeys)),
   /** IDs of the nodes that the answer mentions. */
   shows: ids,
   /** The what-if effects that demonstrate the answer on the canvas. */
@@ -95,7 +92,6 @@ export const promptEventFields = {
     /** A number as it was typed, if that names its unit. */
     text: optional(longText),
   },
-  revealed: { asked: longText },
   /** The candidate's question card was dismissed. An unanswered question can be asked again. */
   "put-away": { asked: longText },
   /** `effects` name the nodes that the curveball hit at that time. In a live interview, only the repeat has its repair. */
@@ -108,12 +104,15 @@ export const promptEventFields = {
 export const eventFields = {
   /** A design edit. `cause` is set if the app made it, such as to add a disclosed requirement. */
   design: { label: longText, change, cause: optional(longText) },
-  phase: { phase: choice(phases) },
+  phase: { phase: choice(mainPhases) },
   pause: {},
   resume: {},
   end: {},
-  /** A line of the conversation. In solo practice, the candidate's browser writes the interviewer's automatic lines. */
-  message: { text: longText, isAutomatic: optional(flag) },
+  /**
+   * A line of the conversation. In solo practice, the candidate's browser writes the interviewer's automatic lines.
+   * `item` is the check or topic that it's about, and `label` is shown before the text.
+   */
+  message: { text: longText, isAutomatic: optional(flag), item: optional(longText), label: optional(longText) },
   /** The fraction of its caller's requests that a connection gets, as confirmed by a person. */
   rate: { edge: idSchema, fraction: numberIn({ least: 0, most: 1 }) },
   /**
@@ -121,20 +120,27 @@ export const eventFields = {
    * the list. `taken` is their own assumption if no answer is defined for the topic.
    */
   topic: { topic: choice(topics), text: optional(longText), taken: optional(longText) },
-  /** A remote candidate's clarifying question. The host has the facts, and replies with `topic` or `assumption`. */
-  inquiry: { text: longText },
   /** No fact answers this clarifying question. `taken` is set once the candidate states an assumption. */
   assumption: { text: longText, taken: optional(longText) },
   /** `value` is null if the candidate skipped the estimate. */
   number: { number: idSchema, value: v.nullable(amount) },
   figures: { shown: flag },
   ...promptEventFields,
-  /** Replaces the note with the same ID, or deletes it if `text` is empty. `of` is the time that it refers to. */
-  note: { id: idSchema, text: longText, at: ids, isPrivate: flag, of: optional(elapsedMsSchema) },
-  /** Replaces the text of one of a step's fields. `step` is a phase, or the result of `deepDiveStep`. */
-  entry: { step: label, id: label, text: longText },
-  /** The step's answer is final, so its model answer is due. */
-  locked: { step: label },
+  /** Replaces the note with the same ID, or deletes it if `text` is empty. */
+  note: {
+    id: idSchema,
+    /** Shown before the text. */
+    label: optional(label),
+    text: longText,
+    at: ids,
+    isPrivate: flag,
+    /** The time that the note refers to. */
+    of: optional(elapsedMsSchema),
+    /** The name that the author signed with. */
+    name: optional(label),
+    /** An interviewer who shares a score also shares their ratings. */
+    isScore: optional(flag),
+  },
   /** An interviewer's rating, or a candidate's tick on a point of a model answer. */
   checked: { item: label, isMet: flag },
   /** The event includes the text, because a design hint is computed and a remote candidate has no model answer. */
@@ -146,20 +152,10 @@ export const eventFields = {
    * `isSuggested` marks a suggested store that the candidate confirmed with the routes.
    */
   role: { role: idSchema, nodes: ids, among: ids, isCorrection, isSuggested: optional(flag) },
-  "deep-dive-started": { id: idSchema, title: label, prompt: longText, curveball: optional(idSchema) },
-  /** Computed when the wrap-up is locked. `nodes` are correct answers. Others are wrong only if `isCertain` is set. */
-  bottleneck: { nodes: ids, isCertain: flag, text: longText },
   /** While a human interviewer leads, questions and curveballs aren't triggered automatically. */
   lead: { isLed: flag },
-  /**
-   * A rubric score. Only a person's latest score for each dimension counts. `step` is the score, or null for "not
-   * observed." `proposed` is the automatic suggestion at the time.
-   */
-  mark: { dimension: choice(dimensions), step, proposed: step, words: longText, isPrivate: flag },
-  /** An interviewer submitted their final scores. */
-  "hand-in": { name: label, recommendation: longText, isPrivate: flag },
 };
 
-const eventSchema = byType(eventFields, { atMs: elapsedMsSchema, by: idSchema, seq: integerIn({ least: 1 }) });
-
-export const eventsSchema = listOf(eventSchema, maxInterviewEvents);
+/** Adds the fields that every event has. */
+export const eventSchemaOf = <Fields extends FieldsByType>(fields: Fields) =>
+  byType(fields, { atMs: elapsedMsSchema, by: idSchema, seq: integerIn({ least: 1 }) });

@@ -1,8 +1,8 @@
 import type { Topic } from "../questions/question.ts";
 import type { EventOf, InterviewEvent } from "./events.ts";
-import { type MainPhase, mainPhaseOf } from "./phases.ts";
+import type { MainPhase } from "./phases.ts";
 import { type PromptState, reducePromptState } from "./prompt-state.ts";
-import { entryKey, type StepState } from "./step-state.ts";
+import type { StepState } from "./step-state.ts";
 
 /** The current state of an interview, derived from its events. */
 export interface Round extends PromptState, StepState {
@@ -16,7 +16,7 @@ export interface Round extends PromptState, StepState {
   readonly showsMetrics: boolean;
   readonly topics: ReadonlyMap<Topic, EventOf<"topic">>;
   /** The latest event for each clarifying question, newest first. */
-  readonly inquiries: readonly EventOf<"topic" | "inquiry" | "assumption">[];
+  readonly inquiries: readonly EventOf<"topic" | "assumption">[];
   readonly numbers: ReadonlyMap<string, EventOf<"number">>;
   readonly notes: readonly EventOf<"note">[];
 }
@@ -25,13 +25,10 @@ const initialRound: Round = {
   questions: new Map(),
   openQuestion: null,
   curveballs: new Map(),
-  entries: new Map(),
-  locked: new Map(),
   hints: [],
   paths: new Map(),
   roles: new Map(),
   rates: new Map(),
-  startedDeepDives: [],
   phase: "ask",
   phaseSpans: [{ phase: "ask", fromMs: 0 }],
   isPaused: false,
@@ -58,14 +55,11 @@ function changesOf(round: Round, event: InterviewEvent): Partial<Round> | null {
     case "design":
     case "message":
     case "checked":
-    case "bottleneck":
-    case "mark":
-    case "hand-in":
       return null;
     case "lead":
       return { isLed: event.isLed };
     case "phase": {
-      const phase = mainPhaseOf(event.phase);
+      const { phase } = event;
       return phase === round.phase ? null : { phase, phaseSpans: [...round.phaseSpans, { phase, fromMs: event.atMs }] };
     }
     case "pause":
@@ -76,7 +70,6 @@ function changesOf(round: Round, event: InterviewEvent): Partial<Round> | null {
     case "figures":
       return { showsMetrics: event.shown };
     case "topic":
-    case "inquiry":
     case "assumption":
       return {
         topics: event.type === "topic" ? setIfAbsent(round.topics, event.topic, event) : round.topics,
@@ -84,12 +77,6 @@ function changesOf(round: Round, event: InterviewEvent): Partial<Round> | null {
       };
     case "number":
       return { numbers: setIfAbsent(round.numbers, event.number, event) };
-    case "entry":
-      return round.locked.has(event.step)
-        ? {}
-        : { entries: new Map(round.entries).set(entryKey(event.step, event.id), event.text) };
-    case "locked":
-      return { locked: setIfAbsent(round.locked, event.step, event.atMs) };
     case "hint":
       return { hints: [...round.hints, event] };
     case "path":
@@ -98,8 +85,6 @@ function changesOf(round: Round, event: InterviewEvent): Partial<Round> | null {
       return { roles: new Map(round.roles).set(event.role, event) };
     case "rate":
       return { rates: new Map(round.rates).set(event.edge, event) };
-    case "deep-dive-started":
-      return { startedDeepDives: [...round.startedDeepDives, event] };
     case "note": {
       const others = round.notes.filter(({ id, by }) => id !== event.id || by !== event.by);
       return { notes: event.text === "" ? others : [...others, event] };
@@ -121,11 +106,11 @@ export function phaseSpansUntil({ phaseSpans }: Round, nowMs: number) {
 }
 
 /**
- * Returns the interview's end time. For an unfinished interview, that's the last event other than notes, scores,
- * self-assessments, and submissions, which can be added later.
+ * Returns the interview's end time. For an unfinished interview, that's the last event other than notes and
+ * ratings, which can be added later.
  */
 export function endTimeOf(events: readonly InterviewEvent[]): number {
-  const last = events.findLast(({ type }) => !["note", "mark", "checked", "hand-in"].includes(type));
+  const last = events.findLast(({ type }) => type !== "note" && type !== "checked");
   return (events.find(({ type }) => type === "end") ?? last)?.atMs ?? 0;
 }
 

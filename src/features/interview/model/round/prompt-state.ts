@@ -9,9 +9,8 @@ export interface QuestionState {
   readonly asked: FollowUpQuestion;
   readonly by: string;
   readonly atMs: number;
-  /** The first answer. Answers given after the reveal don't count. */
+  /** The first answer. */
   readonly answered: EventOf<"answered"> | null;
-  readonly revealedAtMs: number | null;
   readonly dismissedAtMs: number | null;
 }
 
@@ -52,7 +51,7 @@ export function reducePromptState(
     case "asked": {
       const { asked } = event;
       const earlier = questions.get(asked.id);
-      const question = { asked, by, atMs, answered: null, revealedAtMs: null, dismissedAtMs: null };
+      const question = { asked, by, atMs, answered: null, dismissedAtMs: null };
       const entry = earlier !== undefined && isSettled(earlier) ? earlier : question;
       const others = [...questions].filter(([id]) => id !== asked.id);
       return { questions: new Map([...others, [asked.id, entry]]), openQuestion: asked.id };
@@ -60,10 +59,6 @@ export function reducePromptState(
     case "answered":
       return {
         questions: updateItem(questions, event.asked, (question) => (isSettled(question) ? {} : { answered: event })),
-      };
-    case "revealed":
-      return {
-        questions: updateItem(questions, event.asked, (question) => ({ revealedAtMs: question.revealedAtMs ?? atMs })),
       };
     case "put-away":
       return {
@@ -101,9 +96,8 @@ function updateItem<Item>(items: ReadonlyMap<string, Item>, id: string, change: 
   return item === undefined ? items : new Map([...items, [id, { ...item, ...change(item) }]]);
 }
 
-/** Returns true if the question was answered or revealed, so it won't be repeated. */
-export const isSettled = ({ answered, revealedAtMs }: QuestionState): boolean =>
-  answered !== null || revealedAtMs !== null;
+/** Returns true if the question was answered, so it won't be repeated. */
+export const isSettled = ({ answered }: QuestionState): boolean => answered !== null;
 
 export const findOpenQuestion = ({ questions, openQuestion }: PromptState): QuestionState | null =>
   questions.get(openQuestion ?? "") ?? null;

@@ -1,16 +1,16 @@
-import { findById } from "#src/core/util/collections.ts";
 import { admitsNotKnowing, deepDiveProgress, deepDiveQuestion, isUnlisted } from "../deep-dives/branches.ts";
 import { assessAnswer, findRating, questionItemId } from "../follow-ups/assess-follow-ups.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
 import type { Recording } from "../recording/recording.ts";
 import { allMet, type Check } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";
+import { messagesAbout } from "../round/messages.ts";
 import { deepDiveStep } from "../round/step-state.ts";
 import { type DraftItem, unlistedCause } from "./review-item.ts";
 
 /** A topic takes a listed, sound approach and a right follow-up, or else an interviewer's rating. */
 export function assessDeepDive(recording: Recording, round: Round, dive: DeepDive): DraftItem {
-  const started = deepDiveProgress(round, dive.id).prompt ?? findById(round.startedDeepDives, dive.id);
+  const started = deepDiveProgress(round, dive.id).prompt ?? messagesAbout(recording.events, deepDiveStep(dive.id))[0];
   const asked = deepDiveQuestion(dive);
   const rating = findRating(recording, questionItemId(asked));
   const verdict = rating?.isMet ? "good" : "weak";

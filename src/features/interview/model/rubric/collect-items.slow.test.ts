@@ -7,8 +7,6 @@ import { completeInterview, referenceDesignFor } from "#tests/support/interview/
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
-import { type Dimension, topics } from "../questions/question.ts";
-import { listNotes } from "../recording/list-notes.ts";
 import { readRecording } from "../recording/read-recording.ts";
 import { printRecording, type Recording, removePrivateEvents } from "../recording/recording.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
@@ -107,26 +105,6 @@ test("stableSnapshotTimes skips short-lived designs, except the last one", () =>
   const { events } = appendSteps(empty, threeBoxes, reference, threeBoxes, reference);
   const times = [1000, 2000, 9000, 9100];
   expect(stableSnapshotTimes(events.map((event, at) => ({ ...event, atMs: times[at] ?? 0 })))).toEqual([2000, 9100]);
-});
-
-test("an older recording's latest scores and recommendation are notes that stay private", () => {
-  const scoreEvent = (by: string, seq: number, dimension: Dimension, step: 2 | 3 | 4) =>
-    ({ atMs: 9e6, by, seq, type: "mark", dimension, step, proposed: null, words: "", isPrivate: true }) as const;
-  const submission = {
-    atMs: 9e6,
-    by: "kim",
-    seq: 3,
-    type: "hand-in",
-    name: "Kim",
-    recommendation: "Hire",
-    isPrivate: true,
-  } as const;
-  const scored = { ...empty, events: [scoreEvent("kim", 1, "data", 4), scoreEvent("kim", 2, "data", 3), submission] };
-  expect(listNotes(scored).map(({ author, text }) => `${author}: ${text}`)).toEqual([
-    "Kim: Data: 3 of 4.",
-    "Kim: Recommendation: Hire",
-  ]);
-  expect(listNotes(removePrivateEvents(scored))).toEqual([]);
 });
 
 test("the report has a diagram per drawn phase and curveball, the given and correct answers, and no private notes", () => {

@@ -7,10 +7,9 @@ import type { Assessment } from "../round/assessment.ts";
 import { describeEstimateError, errorFactor, estimateUnitFormats, toleranceFactor } from "../round/estimates.ts";
 import { eventsOf } from "../round/events.ts";
 import { type Round, roundOf } from "../round/interview-round.ts";
-import { entryText } from "../round/step-state.ts";
+import { answersTo, estimateItem } from "../round/messages.ts";
 import { withheldPlaceholder } from "../round/topics.ts";
 import { readEstimates, readValue } from "./read-estimates.ts";
-import { usesForms } from "./scope-notes.ts";
 
 type Expected = Question["numbers"][number];
 
@@ -27,21 +26,21 @@ export function describeEstimate(estimate: number | null, { unit, value, from }:
   return `${given} Answer: ${format(value)}, from ${from}.`;
 }
 
-/** The first checked estimate counts. Until there is one, the note does, or the field of an earlier release's form. */
+/** The first checked estimate counts. Until there is one, the note does, or else a message about it. */
 function estimateOf(recording: Recording, { id, unit }: Expected): number | null {
   const round = roundOf(recording.events);
   const checked = round.numbers.get(id);
   if (checked) return checked.value;
   const noted = readEstimates(lastDesign(recording), recording.question.numbers).get(id);
-  return noted ?? readValue(entryText(round, "numbers", id), unit);
+  return noted ?? readValue(answersTo(recording.events, estimateItem(id)).at(-1) ?? "", unit);
 }
 
 /** Cuts the recording where the design's rates, or the calculation of another estimate, first showed the answer. */
 function beforeAnswer(recording: Recording, { id, unit, value }: Expected): Recording {
-  const { events, question, steps } = recording;
+  const { events, question, scoresVisibleEstimates } = recording;
   const isAnswer = (shown = 0): boolean => errorFactor(shown, value) < 1.01;
-  // Version 1 recordings keep their scores, and a repair question shows its rates from the start.
-  if (steps === undefined || question.kind === "repair") return recording;
+  // A repair question shows its rates from the start.
+  if (scoresVisibleEstimates || question.kind === "repair") return recording;
   const isRate = [...specOf(recording).journeys.values()].some(({ ratePerSecond }) => isAnswer(ratePerSecond));
   const givers = question.numbers.filter(
     (other) => other.id !== id && other.from.split(/[×÷]/).some((factor) => isAnswer(readValue(factor, unit) ?? 0)),
@@ -64,7 +63,7 @@ function describeMissing(isSolo: boolean, isUnread: boolean, isRatedGood: boolea
 export function assessEstimates(recording: Recording, round: Round, isAttempted: boolean): readonly Assessment[] {
   // A candidate can give an interviewer the estimate aloud.
   const isSolo = eventsOf(recording.events, "lead").length === 0;
-  const isRequired = usesForms(recording) && isAttempted && !round.isLed;
+  const isRequired = recording.requiresEstimates === true && isAttempted && !round.isLed;
   const noted = readEstimates(lastDesign(recording), recording.question.numbers);
   return knownNumbers(recording.question).map((expected): Assessment => {
     const unaided = estimateOf(beforeAnswer(recording, expected), expected);
@@ -74,7 +73,7 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
     const isUnread = estimate === null && noted.has(expected.id);
     const isUndecided = estimate === null ? isUnread || !isRequired : wasVisible;
     const caveat = wasVisible ? " This isn't scored, because the answer was already visible." : "";
-    const id = `number ${expected.id}`;
+    const id = estimateItem(expected.id);
     const rating = findRating(recording, id);
     return {
       id,

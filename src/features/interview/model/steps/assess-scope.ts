@@ -11,11 +11,11 @@ import { checkFeatures } from "./features.ts";
 const featuresTitle = "Your requirements cover at least half of the main features";
 
 /** Checks the requirements, entities, and API. They're optional, so an empty note has no checks. */
-export function assessNotes(recording: Recording, round: Round, design: Design): readonly Assessment[] {
+export function assessNotes(recording: Recording, design: Design): readonly Assessment[] {
   if (recording.question.kind === "repair") return [];
   const spec = specOf(recording, design);
   const checks = [
-    ["features", "requirements", featuresTitle, checkFeatures(recording, round, design)],
+    ["features", "requirements", featuresTitle, checkFeatures(recording, design)],
     ["entities listed", "entities", "Your entities cover the journeys", checkEntities(design, recording.question)],
     ["entities keys", "entities", "Every entity has a key", checkKeys(design)],
     ["api journeys", "api", "Every journey has an endpoint", checkEndpoints(design, spec, recording.question)],
@@ -31,6 +31,6 @@ export function assessScope(recording: Recording, round: Round, isAttempted: boo
   return [
     ...assessTopics(recording, round, isAttempted),
     ...assessEstimates(recording, round, isAttempted),
-    ...assessNotes(recording, round, lastDesign(recording)),
+    ...assessNotes(recording, lastDesign(recording)),
   ];
 }

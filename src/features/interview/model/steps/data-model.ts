@@ -13,7 +13,7 @@ import { clearBest, journeyScore } from "./match-journey.ts";
 import { stemsOf } from "./match-topics.ts";
 import { noteLines } from "./scope-notes.ts";
 
-/** Returns the entities in the notes, after those that were added in the inspector or an earlier release's form. */
+/** Returns the entities in the notes, after those that were added in the inspector. */
 function listEntities(design: Design): readonly Entity[] {
   const noted = noteLines(design, "Entities")
     .map((line) => line.replace(/^([\w ]+) (?:[-–—=→]|->) /, "$1: "))

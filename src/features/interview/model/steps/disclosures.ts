@@ -9,7 +9,7 @@ import type { Round } from "../round/interview-round.ts";
 import { applyRequirementChanges, currentSpec } from "../round/requirement-changes.ts";
 import { topicTitles, withheldPlaceholder } from "../round/topics.ts";
 import { withPromptJourneys } from "./own-journeys.ts";
-import { usesForms, withScopeNotes } from "./scope-notes.ts";
+import { withScopeNotes } from "./scope-notes.ts";
 
 /**
  * A one-time edit that the interview makes to the design, such as adding a requirement that the interviewer revealed.
@@ -87,7 +87,7 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
       apply: (design) => withSpecFields(design, spec, rates),
     });
   }
-  if (recording.steps && usesForms(recording) && isInScope(round) && recording.people.length === 1)
+  if (recording.addsNotes && isInScope(round) && recording.people.length === 1)
     all.push({
       cause: "notes",
       label: "Added the notes",

@@ -166,10 +166,10 @@ test("a key fact must come before a data store is added, unless a person leads",
   expect(result(appendSteps(ride, { type: "lead", isLed: true }), "topic load")).toBeNull();
 });
 
-test("an interview with forms keeps its answers, and gets notes if it's still in Scope", () => {
-  const old = appendSteps(
-    { ...bare, steps: [{ phase: "requirements", minutes: 45 }] },
-    { type: "entry", step: "numbers", id: "updates", text: "1M / 4" },
+test("answers count from messages and the inspector, and a recording can get its notes in Scope", () => {
+  const answered = appendSteps(
+    { ...bare, requiresEstimates: true, addsNotes: true },
+    { type: "message", item: "number updates", text: "1M / 4" },
     { type: "number", number: "requests", value: 700 },
     {
       ...bare.start,
@@ -178,6 +178,6 @@ test("an interview with forms keeps its answers, and gets notes if it's still in
     },
   );
   const ids = ["number updates", "number requests", "number memory", "entities keys", "api writes"];
-  expect(ids.map((id) => result(old, id))).toEqual([true, true, false, true, false]);
-  expect(causes(old)).toEqual(["notes"]);
+  expect(ids.map((id) => result(answered, id))).toEqual([true, true, false, true, false]);
+  expect(causes(answered)).toEqual(["notes"]);
 });

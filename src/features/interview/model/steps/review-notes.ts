@@ -23,6 +23,6 @@ export function reviewNotes(recording: Recording, round: Round, design: Design):
     if (value === null) return say(`I can't read “${asks}”. End the line with a result, such as = 35k.`);
     return [{ type: "number", number: id, value }, ...say(`${asks}: ${describeEstimate(value, expected)}`)];
   });
-  const remarks = assessNotes(recording, round, design).filter(({ id, isMet }) => id !== "api writes" || !isMet);
+  const remarks = assessNotes(recording, design).filter(({ id, isMet }) => id !== "api writes" || !isMet);
   return [...estimates, ...say(...remarks.map(({ evidence }) => evidence))];
 }

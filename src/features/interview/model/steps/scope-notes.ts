@@ -8,8 +8,6 @@ import { withPlacements } from "#src/core/design/placements.ts";
 import { placeholderPattern } from "#src/core/design/text/placeholder.ts";
 import { indexById, maxOf } from "#src/core/util/collections.ts";
 import { isOwnPrompt, type Question } from "../questions/question.ts";
-import type { Recording } from "../recording/recording.ts";
-import { mainPhases } from "../round/phases.ts";
 
 const noteTitles = ["Requirements", "Estimates", "Entities", "API"] as const;
 type NoteTitle = (typeof noteTitles)[number];
@@ -25,9 +23,6 @@ const noteId = (title: NoteTitle): string => `scope-${title.toLowerCase()}`;
 const starterTitleOf = (id: string): NoteTitle | undefined => noteTitles.find((title) => noteId(title) === id);
 
 export const isScopeNote = ({ id }: Pick<Annotation, "id">): boolean => starterTitleOf(id) !== undefined;
-
-/** Returns true for an interview from an earlier release, which had a form for each step. */
-export const usesForms = ({ steps }: Recording): boolean => steps?.length !== mainPhases.length;
 
 /** Returns the lines under a heading in any note, without list markers, emphasis, and placeholders. */
 export function noteLines(design: Design, title: NoteTitle): readonly string[] {

@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import { deepDiveProgress } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { assessAnswer } from "#src/features/interview/model/follow-ups/assess-follow-ups.ts";
+import { messagesAbout } from "#src/features/interview/model/round/messages.ts";
 import { deepDiveStep } from "#src/features/interview/model/round/step-state.ts";
 import type { ReviewItem } from "#src/features/interview/model/rubric/review-item.ts";
 import { CopyTopicButton } from "../copy-topic-button.tsx";
@@ -24,7 +25,7 @@ export function ItemDetails({ id, source, isMet, isForfeited, evidence, advice }
             <b>{choice.title}</b> {choice.evidence}
           </p>
         ))}
-        {[...round.entries].map(([key, text]) => key.startsWith(`${id}/`) && <p key={key}>{text}</p>)}
+        {messagesAbout(recording.events, id).map(({ label, text }) => label && <p key={label}>{text}</p>)}
         {(isMet === null || isForfeited) && <p>{evidence}</p>}
         {source === "interviewer" && <b>Rated by the interviewer</b>}
       </AnswerComparison>

@@ -62,7 +62,7 @@ export function NoteList({ recording, onGoTo }: NoteListProps) {
   useOutline(highlightedIds);
   return (
     <ul className={styles["notes"]} aria-label="Notes">
-      {listNotes(recording).map(({ type, id, by, author, atMs, at, text, isPrivate }) => {
+      {listNotes(recording).map(({ id, by, author, atMs, at, text, isPrivate }) => {
         const [symbol, meaning] = noteTags.get(text.charAt(0)) ?? [];
         return (
           <li key={`${by} ${id}`}>
@@ -85,7 +85,7 @@ export function NoteList({ recording, onGoTo }: NoteListProps) {
                 {symbol === undefined ? text : text.slice(1).trim()}
               </span>
             </button>
-            {by === log.by && type === "note" && (
+            {by === log.by && (
               <IconButton
                 size="small"
                 label="Delete note"

@@ -2,7 +2,7 @@ import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text
 import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
-import { questionChecksum } from "#src/features/interview/model/room/disclosed-question.ts";
+import { questionChecksum } from "#src/features/interview/model/recording/recording.ts";
 import { interviewLengths } from "#src/features/interview/model/round/phases.ts";
 import type { InterviewSetup } from "./interview-setup.ts";
 
@@ -38,5 +38,6 @@ export async function findFullQuestion(question: Question, opened: readonly Ques
   if (copyOf === undefined) return question;
   const stored = readQuestion(readStoredText(storageKey(copyOf)) ?? "");
   if (stored.ok) return stored.value;
-  return opened.find((one) => questionChecksum(one) === copyOf) ?? (await fetchQuestion(copyOf)) ?? question;
+  const original = opened.find((one) => one.knownAs === copyOf || questionChecksum(one) === copyOf);
+  return original ?? (await fetchQuestion(copyOf)) ?? question;
 }

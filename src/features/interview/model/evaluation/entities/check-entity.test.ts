@@ -6,7 +6,7 @@ import { appendSteps } from "#tests/support/interview/recording.ts";
 import { drawSketch, scoreDesign } from "#tests/support/interview/sketches.ts";
 import type { Question } from "../../questions/question.ts";
 import { loadSpec } from "../../questions/question-designs.ts";
-import { placementId, withDataFlows } from "../../questions/question-entities.ts";
+import { placementId } from "../../questions/question-entities.ts";
 import { readQuestion } from "../../questions/read-question.ts";
 import type { Recording } from "../../recording/recording.ts";
 import { lastDesign } from "../../recording/replay.ts";
@@ -85,9 +85,10 @@ API -> queue -> Sender worker -> Prefs cache, twilio`;
   );
 });
 
-test("judges a question file that has only the data flows of earlier releases", async () => {
-  const { entities: _, ...released } = withDataFlows(await questionOf("url-shortener"));
-  const read = readQuestion(JSON.stringify(released));
+test("judges a question file that has `data` instead of `entities`", async () => {
+  const { entities: _, ...question } = await questionOf("url-shortener");
+  const data = [{ id: "link", name: "links", producedBy: ["shorten"], neededBy: ["redirect"], role: "link-store" }];
+  const read = readQuestion(JSON.stringify({ ...question, data }));
   if (!read.ok) throw new Error(read.problem[0]?.message);
   const text = "Browsers -> lb -> shorten service -> cassandra; lb -> redirect service -> redis";
   expect((await judge(read.value, text)).result("answered-redirect")?.holds).toBe(false);

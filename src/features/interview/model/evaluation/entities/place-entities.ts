@@ -218,8 +218,7 @@ function keywordsOf({ design, question }: Diagram, entity: QuestionEntity): Enti
     ...readers.flatMap((id) => question.paths?.[id]?.hints ?? []),
   ];
   return {
-    // The names that earlier releases' questions give their data are descriptions, such as "stored records".
-    own: question.entities === undefined ? (entity.hints ?? []) : synonymsOf(entity),
+    own: entity.isUnnamed ? (entity.hints ?? []) : synonymsOf(entity),
     related: entity.hints === undefined ? null : related,
     others: entities.filter((other) => !isRelative(other)).flatMap(({ hints = [] }) => hints),
     system: question.title,
@@ -239,7 +238,7 @@ function answerFor(
   return listed.length === 0 ? undefined : unique(listed);
 }
 
-/** The review also evaluates earlier versions of the diagram, which can lack the confirmed stores. */
+/** The review also evaluates earlier snapshots of the diagram, which can lack the confirmed stores. */
 function confirmedSuggestion(
   { design, confirmations }: Diagram,
   entity: QuestionEntity,
@@ -250,7 +249,7 @@ function confirmedSuggestion(
 
 /** Returns the only entity that a name means: by its whole name, by a word of it, and then by a hint. */
 function matchEntity(name: string, question: Question): QuestionEntity | undefined {
-  const entities = question.entities ?? entitiesOf(question);
+  const { entities = [] } = question;
   const byName = (wanted: string) =>
     entities.filter((each) =>
       [each.name, each.plural, each.id].some((own) => compareNames({ id: name }, { id: own }) === wanted),
