@@ -98,7 +98,8 @@ export default defineConfig({
     outDir: "../dist",
     emptyOutDir: true,
     assetsInlineLimit: 0,
-    target: "es2022",
+    // The oldest supported browsers, as in README.md.
+    target: ["chrome146", "firefox147", "safari26.4"],
     chunkSizeWarningLimit: 1_500,
     rolldownOptions: {
       ...rolldownOptions,

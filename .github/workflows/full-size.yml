@@ -24,7 +24,7 @@ jobs:
   browsers:
     name: Chromium, Firefox, and WebKitGTK
     runs-on: ubuntu-24.04
-    container: node:26-bookworm # Ubuntu has no firefox-esr package.
+    container: node:26-trixie # Ubuntu has no firefox-esr package, and Debian 12's WebKitGTK is too old.
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7

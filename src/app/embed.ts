@@ -1,3 +1,4 @@
+import "./check-browser.ts";
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { LinkIcon } from "#src/analysis/appearance/link-icons.ts";

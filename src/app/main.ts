@@ -1,3 +1,4 @@
+import "./check-browser.ts";
 import "#src/editor/widgets/base.css";
 
 /** The recovery page doesn't import editor code, so it works even if the editor fails to load. */

@@ -222,3 +222,27 @@ function markAsNewer(id: string): Promise<void> {
     };
   });
 }
+
+test.describe("an outdated browser", () => {
+  test.use({ expectedFaults: /too old for Plimsoll/ });
+
+  test("gets a message, changes no data, and can download its designs", async ({ page }) => {
+    await openTemplate(page);
+    await page.goto("/#/recover");
+    await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
+    const before = await storedDesigns(page);
+    await page.addInitScript(() => {
+      Reflect.deleteProperty(Iterator, "concat");
+      Reflect.deleteProperty(Uint8Array, "fromBase64");
+      for (const { prototype } of [Map, WeakMap]) Reflect.deleteProperty(prototype, "getOrInsertComputed");
+    });
+    for (const url of ["/embed.html", "/"]) {
+      await page.goto(url);
+      await expect(page.locator("body")).toHaveText(/^This browser is too old for Plimsoll/);
+    }
+    await page.getByRole("link", { name: "download them" }).click();
+    const file = await captureDownload(page, () => page.getByRole("button", { name: "Download everything" }).click());
+    expect(String(file.bytes)).toContain("URL shortener");
+    expect(await storedDesigns(page)).toEqual(before);
+  });
+});

@@ -2,8 +2,10 @@
 export function fromBase64(...args: Parameters<typeof Uint8Array.fromBase64>): Uint8Array<ArrayBuffer> | null {
   try {
     return Uint8Array.fromBase64(...args);
-  } catch {
-    return null;
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    // On the recovery page, an outdated browser lacks the method. A backup must then fail instead of omitting images.
+    throw error;
   }
 }
 
