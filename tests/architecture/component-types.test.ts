@@ -9,6 +9,7 @@ import { readProjectFile, sourceFiles } from "./project-files.ts";
 const productTables = [
   "src/core/component-api/names/",
   "src/core/component-api/deployment/hosting-table.ts",
+  "src/core/component-api/upgrade-component.ts",
   "src/analysis/comparison/guarantees/product-facts.ts",
   "src/editor/shared/components/successors-by-kind.ts",
   "src/io/formats/terraform/resource-types.ts",

@@ -27,7 +27,12 @@ const read = (version: number, fields: object) =>
 const settingsOf = (design: Design) => design.nodes.get("db")?.settings;
 
 const postgresSpeed = { latencyMs: 0.5, concurrency: 8, capacityPerSecond: 32_000, writeWork: 5.7 };
-const copied = { id: "db", name: "PostgreSQL", kind: "relational-database", settings: { ...postgresSpeed, standbys: 1 } };
+const copied = {
+  id: "db",
+  name: "PostgreSQL",
+  kind: "relational-database",
+  settings: { ...postgresSpeed, standbys: 1 },
+};
 const upgraded = { productId: "postgresql", standbys: 1 };
 
 test("each format has a stored design", () => {
@@ -43,13 +48,25 @@ describe("a speed that a preset copied from its product", () => {
   });
 
   test.each([
-    ["the product has another speed now", "service", { concurrency: 4, capacityPerSecond: 400, latencyMs: 10 }],
-    ["several products have it", "relational-database", postgresSpeed],
-    ["one number differs", "relational-database", { ...postgresSpeed, capacityPerSecond: 31_000 }],
-    ["only one number is equal", "cache", { capacityPerSecond: 80_000 }],
-    ["a product is set", "relational-database", { ...postgresSpeed, productId: "mysql" }],
-  ])("stays if %s", (_name, kind, settings) => {
-    expect(settingsOf(read(1, { nodes: [{ id: "db", kind, settings }] }))).toEqual(settings);
+    ["its name isn't the product's", "Orders", copied.kind, postgresSpeed],
+    ["one number differs", "PostgreSQL", copied.kind, { ...postgresSpeed, capacityPerSecond: 31_000 }],
+    ["a product is set", "PostgreSQL", copied.kind, { ...postgresSpeed, productId: "mysql" }],
+    ["the product has another speed", "Django", "service", { concurrency: 4, capacityPerSecond: 400, latencyMs: 10 }],
+    [
+      "the product has a CPU limit",
+      "PHP-FPM",
+      "web-server",
+      { concurrency: 50, capacityPerSecond: 1000, latencyMs: 50 },
+    ],
+  ])("stays if %s", (_condition, name, kind, settings) => {
+    expect(settingsOf(read(1, { nodes: [{ id: "db", name, kind, settings }] }))).toEqual(settings);
+  });
+
+  test("becomes the product of a managed service with any name, so that it's no limit", () => {
+    const sla = { billing: "requests", promisedAvailability: 0.999 };
+    const settings = { ...sla, concurrency: 2000, capacityPerSecond: 100_000, latencyMs: 20 };
+    const design = read(1, { nodes: [{ id: "db", kind: "queue", settings }] });
+    expect(settingsOf(design)).toEqual({ ...sla, productId: "managed-queue" });
   });
 
   test("changes only once", () => {
@@ -95,10 +112,14 @@ test("a guessed visibility timeout goes, and a typed one stays", () => {
   expect(settingsOf(read(1, { nodes: [{ ...queue, guessed: {} }] }))).toEqual(queue.settings);
 });
 
-test("the placeholder capacity of managed object storage is no limit", () => {
-  const settings = { latencyMs: 100, concurrency: 11_000, capacityPerSecond: 110_000 };
-  const design = read(1, { nodes: [{ id: "db", kind: "object-storage", settings, guessed: {} }] });
-  expect(settingsOf(withCurrentProducts(design))).toEqual({ latencyMs: 100 });
+test.each([
+  [1, "PayPal", 50, undefined],
+  [1, "PayPal", 60, 60],
+  [1, "Bank", 50, 50],
+  [2, "PayPal", 50, 50],
+])("in format %i, %s with a limit of %i/s is analyzed with %s", (version, name, rateLimitPerSecond, expected) => {
+  const node = { id: "db", name, kind: "payment-provider", settings: { latencyMs: 800, rateLimitPerSecond } };
+  expect(settingsOf(withCurrentProducts(read(version, { nodes: [node] })))?.["rateLimitPerSecond"]).toBe(expected);
 });
 
 test.each([

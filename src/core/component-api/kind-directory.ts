@@ -3,9 +3,9 @@ import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { searchComponents } from "./component-search.ts";
-import { upgradeSettings } from "./deployment/upgrade-settings.ts";
 import { findPresets } from "./find-presets.ts";
 import type { ComponentKind } from "./kind.ts";
+import { upgradeComponent } from "./upgrade-component.ts";
 
 /** Builds the component type lookups that the code for parsing and editing designs uses. Unknown IDs never throw. */
 export function createKindDirectory(catalog: ReadonlyMap<string, ComponentKind>): KindDirectory {
@@ -18,9 +18,9 @@ export function createKindDirectory(catalog: ReadonlyMap<string, ComponentKind>)
     checkSettings: (kind, settings) => catalog.get(kind)?.check(settings) ?? [],
     numberOf: (kind, settings, name) => numberOf(catalog.get(kind), settings, name),
     numericSettings: (kind) => numericFields(catalog.get(kind)).map((field) => field.name),
-    upgradeSettings(node) {
+    upgradeComponent(node) {
       const kind = catalog.get(node.kind);
-      return kind === undefined ? node.settings : upgradeSettings(kind, node);
+      return kind === undefined ? node : upgradeComponent(kind, node);
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { DesignNode, Settings } from "./document.ts";
+import type { DesignNode } from "./document.ts";
 
 /** A validation error in a kind's settings. `path` is relative to the settings object. */
 export interface SettingError {
@@ -29,8 +29,8 @@ export interface KindDirectory {
    */
   numberOf(kind: string, settings: unknown, name: string): number | null | undefined;
   numericSettings(kind: string): readonly string[];
-  /** For `upgradeDesign`. Returns the node's own settings object if nothing changes. */
-  upgradeSettings(node: DesignNode): Settings | undefined;
+  /** The part of the upgrade to format 2 that depends on the component's type. */
+  upgradeComponent(node: DesignNode): DesignNode;
 }
 
 export type IsContainer = KindDirectory["isContainer"];

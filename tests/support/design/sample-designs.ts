@@ -25,7 +25,7 @@ export const testKinds: KindDirectory = {
   isSource: (kind) => kind === "client",
   suggest: (kind) =>
     kind === "store" ? ["cache", "database"] : [findClosestMatch(kind, kindTable.keys()) ?? []].flat(),
-  upgradeSettings: ({ settings }) => settings,
+  upgradeComponent: (node) => node,
   findByAlias: (word) => {
     const lowercase = word.toLowerCase();
     return lowercase === "store" ? ["cache", "database"] : kindTable.has(lowercase) ? [lowercase] : [];

@@ -1,9 +1,9 @@
 // Brings stored data up to the current design format. No code after the readers knows an earlier one.
 
 import type { Change, RecordChange } from "../change.ts";
-import { mapRecords, omit, withField } from "../commands/command-result.ts";
+import { mapRecords } from "../commands/command-result.ts";
 import { currentVersion } from "../design-schema.ts";
-import type { Decision, Design, DesignNode, RecordOf, TableName } from "../document.ts";
+import type { Decision, Design, RecordOf, TableName } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import type { Proposal } from "../proposals/proposal.ts";
 import { forEachTable } from "../queries.ts";
@@ -21,7 +21,7 @@ export interface StoredFormat {
 }
 
 const toFormat2: UpgradeStep = {
-  nodes: (node, kinds) => selectCopiedProduct(markPlaceholder(dropGuessedTimeout(node)), kinds),
+  nodes: (node, kinds) => kinds.upgradeComponent(node),
   decisions: markCopiedProposals,
 };
 
@@ -63,26 +63,6 @@ export function upgradeRecord<Name extends TableName>(
 
 function upgradeProposal(proposal: Proposal, format: StoredFormat): Proposal {
   return { ...proposal, change: upgradeChange(proposal.change, format) };
-}
-
-function selectCopiedProduct(node: DesignNode, kinds: KindDirectory): DesignNode {
-  const settings = kinds.upgradeSettings(node);
-  return settings === node.settings ? node : withField(node, "settings", settings);
-}
-
-/** The analysis takes a queue's default visibility timeout from its product. A stored one counts as the user's. */
-function dropGuessedTimeout(node: DesignNode): DesignNode {
-  const key = "visibilityTimeoutMs";
-  if (node.guessed?.[key] === undefined) return node;
-  return { ...node, settings: omit(node.settings ?? {}, key), guessed: omit(node.guessed, key) };
-}
-
-/** The preset "Managed object storage" wrote a capacity that stood for no limit. As a guess, it's replaced. */
-function markPlaceholder(node: DesignNode): DesignNode {
-  const { kind, settings = {}, guessed } = node;
-  const isPlaceholder = settings["concurrency"] === 11_000 && settings["capacityPerSecond"] === 110_000;
-  if (kind !== "object-storage" || guessed === undefined || !isPlaceholder) return node;
-  return { ...node, guessed: { ...guessed, concurrency: "product", capacityPerSecond: "product" } };
 }
 
 /** The IDs that accepting a proposal gives out, such as "decision", "decision-2", and a guest's "decision.g1". */
