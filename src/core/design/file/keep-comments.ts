@@ -2,7 +2,7 @@ import { stripComments } from "jsonc-parser";
 import type { KindDirectory } from "../kind-directory.ts";
 import { readJsonLayout } from "./json-layout.ts";
 import { patchJson } from "./patch-json.ts";
-import { designToValue, printDesignFile } from "./print-design-file.ts";
+import { printDesignFile } from "./print-design-file.ts";
 import { readDesignFile } from "./read-design-file.ts";
 
 /**
@@ -18,8 +18,8 @@ export function keepComments(original: string, printed: string, kinds: KindDirec
   if (!after.ok) throw new Error(`The design can't be saved. ${after.problem[0]?.message}`);
 
   const layout = readJsonLayout(original);
-  const change = { before: designToValue(before.value), after: designToValue(after.value) };
   const expected = printDesignFile(after.value);
+  const change = { before: JSON.parse(printDesignFile(before.value)), after: JSON.parse(expected) };
   // Shorthand can conflict with an edit, as "label" does with a new "name". Then it's spelled out.
   for (const keepsShorthand of [true, false]) {
     const patched = patchJson(layout, change, keepsShorthand);
