@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { searchComponents } from "#src/core/component-api/component-search.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { findNamedPresets } from "#src/io/text-syntax/find-named-presets.ts";
+import { findNamedPresets } from "#src/io/text-syntax/facts/find-named-presets.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import released from "./released-presets.json" with { type: "json" };
 

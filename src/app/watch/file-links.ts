@@ -1,4 +1,4 @@
-import { currentVersion } from "#src/core/design/design-schema.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { jsonItem } from "#src/editor/storage/json-item.ts";
 import type { WatchedFile } from "#src/io/files/watched-file.ts";

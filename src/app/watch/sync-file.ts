@@ -1,5 +1,5 @@
-import { currentVersion } from "#src/core/design/design-schema.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";

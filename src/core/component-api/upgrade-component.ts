@@ -41,7 +41,7 @@ function dropGuessedTimeout(node: DesignNode): DesignNode {
 function markInventedLimit({ presets }: ComponentKind, node: DesignNode): DesignNode {
   const entered = userSettings(node);
   const [limit] = presets.flatMap(({ id, title, settings }) => {
-    const invented = node.name?.includes(productName(title)) && inventedLimits[id];
+    const invented = node.name?.includes(productName(title)) ? inventedLimits[id] : undefined;
     return invented && hasValues(entered, { ...settings, ...invented }) ? invented : [];
   });
   if (limit === undefined) return node;

@@ -3,7 +3,7 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { attachedItemId, detachArrowEnds } from "./annotations.ts";
 import { reparentItem } from "./commands/reparent-item.ts";
-import { currentVersion, tableSchemas, versionSchema } from "./design-schema.ts";
+import { tableSchemas } from "./design-schema.ts";
 import type {
   Annotation,
   Design,
@@ -20,6 +20,7 @@ import { listedHolders } from "./entities/holders.ts";
 import { canonicalize } from "./file/canonical.ts";
 import { checkReferences } from "./file/check-references.ts";
 import { checkShape, checkValueLimits } from "./file/check-shape.ts";
+import { currentVersion, versionSchema } from "./file/format-version.ts";
 import { toFileProblem } from "./file/newer-release.ts";
 import { normalizeImages } from "./file/normalize-images.ts";
 import { parseJsonText } from "./file/parse-json-text.ts";

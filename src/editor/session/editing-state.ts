@@ -1,8 +1,7 @@
-import * as v from "valibot";
 import { kindDirectory } from "#library/catalog.ts";
 import { type Change, diffDesigns } from "#src/core/design/change.ts";
-import { currentVersion, versionSchema } from "#src/core/design/design-schema.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { currentVersion, isKnownVersion } from "#src/core/design/file/format-version.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { type StoredFormat, upgradeChange } from "#src/core/design/file/upgrade-design.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
@@ -127,7 +126,8 @@ export function parseEditingState(text: string | null, saved: Design): EditingSt
   try {
     const value: unknown = JSON.parse(text);
     if (!isPlainRecord(value) || value["version"] !== version) return emptyEditingState;
-    const format = { version: v.parse(versionSchema, value["design"]), kinds: kindDirectory };
+    if (!isKnownVersion(value["design"])) return emptyEditingState;
+    const format = { version: value["design"], kinds: kindDirectory };
     const parseSteps = (steps: unknown): UndoStep[] => expectArray(steps).map((step) => parseStep(step, format));
     const removedItems = readRemovedItems(value["removed"], format);
     const proposalRemovals = readProposalRemovals(value["proposalRemovals"], saved, format);

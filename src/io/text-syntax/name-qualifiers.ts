@@ -13,7 +13,7 @@ import { idsOf } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singular } from "#src/core/util/words.ts";
-import { findNamedPresets } from "./find-named-presets.ts";
+import { findNamedPresets } from "./facts/find-named-presets.ts";
 
 export const kindsByTitle: ReadonlyMap<string, string> = new Map(
   [...catalog.values()].flatMap(({ id, title }) => [id, title].map((name) => [normalizeForSearch(name), id] as const)),

@@ -87,7 +87,7 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
   if (replicas !== undefined) {
     const { count, purpose } = replicas;
     const factorKey = replicationFactorKey(kind);
-    // Released text gives a Shard standbys, so only "read replicas" means its replicas.
+    // On a Shard, "replicas" means standbys, and only "read replicas" means its replicas.
     const areStandbys = kind === "shard" && purpose !== "read";
     if (has("replicasPerShard") !== undefined && !areStandbys) {
       assignments.push(["replicasPerShard", count, "replicas"]);

@@ -1,9 +1,9 @@
 import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
 import { findNegations, type Negation } from "#src/core/util/negations.ts";
+import { findNamedPresets } from "./facts/find-named-presets.ts";
 import { maxScanLength, scanAmounts } from "./facts/scan-amounts.ts";
 import { deploymentWord, subjectOf } from "./facts/split-name.ts";
-import { findNamedPresets } from "./find-named-presets.ts";
 import type { ParseWarning } from "./parsed-text.ts";
 import { findSettingKeywords } from "./phrases/setting-keywords.ts";
 import { readAmounts } from "./read-amounts.ts";

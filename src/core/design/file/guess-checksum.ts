@@ -2,7 +2,6 @@
 // guess tells the reader so, and inference then never overwrites the new value.
 
 import { checksum } from "#src/core/util/checksum.ts";
-import { withField } from "../commands/command-result.ts";
 import type { JsonValue } from "../document.ts";
 import { confirmGuesses, type Guessable, guessedValues } from "../guesses.ts";
 import { canonicalize } from "./canonical.ts";
@@ -22,11 +21,12 @@ export function withGuessChecksum<Item extends Guessable>(record: Item): Item & 
 /** Confirms the guesses that were edited since the file was written, and removes the checksum. */
 export function confirmEditedGuesses<Item extends Guessable>(stored: Item & GuessChecksum): Item {
   if (stored.guessChecksum === undefined) return stored;
-  const written = stored.guessChecksum.split(" ");
+  const { guessChecksum, ...record } = stored;
+  const written = guessChecksum.split(" ");
   const edited = Object.entries(guessedValues(stored)).filter((guess) => !written.includes(checksumOf(guess)));
   // A value that was deleted is guessed again.
   const keys = edited.flatMap(([key, value]) => (value === null ? [] : key));
-  return confirmGuesses(withField(stored, "guessChecksum", undefined), keys);
+  return confirmGuesses(record as unknown as Item, keys);
 }
 
 function checksumOf(guess: readonly [key: string, value: JsonValue]): string {

@@ -1,7 +1,6 @@
-import { nonEmpty } from "#src/core/util/collections.ts";
-import { mapRecords } from "../commands/command-result.ts";
+import { mapValues, nonEmpty } from "#src/core/util/collections.ts";
 import { metadataField } from "../design-metadata.ts";
-import { currentVersion, designFileSchema } from "../design-schema.ts";
+import { designFileSchema } from "../design-schema.ts";
 import type { Design, JsonValue } from "../document.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { pricesField } from "../prices.ts";
@@ -9,6 +8,7 @@ import { forEachTable } from "../queries.ts";
 import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { canonicalize } from "./canonical.ts";
+import { currentVersion } from "./format-version.ts";
 import { withGuessChecksum } from "./guess-checksum.ts";
 import { printJson } from "./print-json.ts";
 
@@ -22,9 +22,9 @@ const expandedLevels = 2;
 export function printDesignFile(design: Design): string {
   const checked = {
     ...design,
-    journeys: mapRecords(design.journeys, withGuessChecksum),
-    nodes: mapRecords(design.nodes, withGuessChecksum),
-    edges: mapRecords(design.edges, withGuessChecksum),
+    journeys: mapValues(design.journeys, withGuessChecksum),
+    nodes: mapValues(design.nodes, withGuessChecksum),
+    edges: mapValues(design.edges, withGuessChecksum),
   };
   return printJson(designToValue(checked), expandedLevels);
 }

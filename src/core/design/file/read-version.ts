@@ -1,7 +1,7 @@
 import type { UnknownRecord } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { currentVersion } from "../design-schema.ts";
 import { isPlainRecord } from "../json-value.ts";
+import { currentVersion } from "./format-version.ts";
 import { describeValue, type ValidationError } from "./validation-error.ts";
 
 interface VersionedFile {

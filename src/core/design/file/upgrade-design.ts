@@ -1,18 +1,19 @@
 // Brings stored data up to the current design format. No code after the readers knows an earlier one.
 
+import { mapValues } from "#src/core/util/collections.ts";
 import type { Change, RecordChange } from "../change.ts";
-import { mapRecords } from "../commands/command-result.ts";
-import { currentVersion } from "../design-schema.ts";
-import type { Decision, Design, RecordOf, TableName } from "../document.ts";
+import type { Decision, Design, RecordOf, Table, TableName } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import type { Proposal } from "../proposals/proposal.ts";
 import { forEachTable } from "../queries.ts";
+import { currentVersion } from "./format-version.ts";
 
 /**
  * Upgrades one record at a time, so that it also works for the parts of a design in proposals, undo steps, and the
  * clipboard. Don't edit the step of a released format.
  */
 type UpgradeStep = { readonly [Name in TableName]?: (record: RecordOf<Name>, kinds: KindDirectory) => RecordOf<Name> };
+
+type Proposal = RecordOf<"proposals">;
 
 /** The format that some data was stored in, and the component types to read it with. */
 export interface StoredFormat {
@@ -31,7 +32,7 @@ const steps: readonly UpgradeStep[] = [toFormat2];
 export function upgradeDesign(design: Design, format: StoredFormat): Design {
   if (format.version === currentVersion) return design;
   const tables = forEachTable((name) =>
-    mapRecords<RecordOf<TableName>>(design[name], (record) => upgradeRecord(name, record, format)),
+    mapValues(design[name] as Table<RecordOf<TableName>>, (record) => upgradeRecord(name, record, format)),
   );
   return { ...design, ...(tables as Pick<Design, TableName>) };
 }

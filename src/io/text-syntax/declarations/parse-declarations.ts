@@ -1,4 +1,4 @@
-import { currentVersion } from "#src/core/design/design-schema.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { noStore } from "../entities/holding-reader.ts";
 import { parseHeldEntities } from "../entities/parse-held-entities.ts";

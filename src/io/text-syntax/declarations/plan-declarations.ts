@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import { currentVersion } from "#src/core/design/design-schema.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue, Problem } from "#src/core/design/document.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { upgradeRecord } from "#src/core/design/file/upgrade-design.ts";
 import { userSettings } from "#src/core/design/guesses.ts";

@@ -1,7 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { findKindByName, recognizeName } from "#src/analysis/inference/names/recognize-name.ts";
 import { hasKeys } from "#src/core/util/collections.ts";
-import { findNamedPresets } from "../find-named-presets.ts";
 import { endsInTypeNoun, kindsByTitle, namesModel, namesProduct } from "../name-qualifiers.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "../parsed-text.ts";
 import { decodeLineBreaks } from "../quoted-text.ts";
@@ -10,6 +9,7 @@ import { wordEnds } from "../read-suffixes.ts";
 import { findUnknownAmount, startsWithUnit, unknownValue } from "../unknown-amount.ts";
 import { designFields } from "./design-facts.ts";
 import { isRuntime } from "./fact-phrases.ts";
+import { findNamedPresets } from "./find-named-presets.ts";
 import {
   type AmountContext,
   isClientName,

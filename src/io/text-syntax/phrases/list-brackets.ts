@@ -1,5 +1,5 @@
 import type { Cursor } from "../cursor.ts";
-import { findNamedPresets } from "../find-named-presets.ts";
+import { findNamedPresets } from "../facts/find-named-presets.ts";
 
 const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
 /** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */

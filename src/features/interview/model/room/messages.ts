@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { kindDirectory } from "#library/catalog.ts";
-import { currentVersion } from "#src/core/design/design-schema.ts";
 import { checkValueLimits } from "#src/core/design/file/check-shape.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
 import { idSchema, label, listOf } from "#src/core/design/schema-builders.ts";
 import { validateQuestionSpec } from "../questions/read-question.ts";

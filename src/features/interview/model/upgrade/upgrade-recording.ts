@@ -1,5 +1,5 @@
-import { currentVersion } from "#src/core/design/design-schema.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { currentVersion } from "#src/core/design/file/format-version.ts";
 import { readVersion } from "#src/core/design/file/read-version.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import type { Recording } from "../recording/recording.ts";
