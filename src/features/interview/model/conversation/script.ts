@@ -40,7 +40,7 @@ function orderTopics(recording: Recording): readonly DeepDive[] {
 export const plannedTopics = (recording: Recording): readonly DeepDive[] =>
   orderTopics(recording).slice(0, recording.plan.topics);
 
-/** Leaves out the topics that were asked, or that the candidate answered in a message. */
+/** Leaves out the topics that have started, or that the candidate answered in a message. */
 export function openTopics(recording: Recording, round: Round): readonly DeepDive[] {
   const isAnswered = (id: string): boolean => answersTo(recording.events, deepDiveStep(id)).length > 0;
   return orderTopics(recording).filter(({ id }) => !deepDiveProgress(round, id).prompt && !isAnswered(id));

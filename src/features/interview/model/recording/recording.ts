@@ -56,7 +56,7 @@ export function canMergeRecordings(a: Recording, b: Recording): boolean {
 }
 
 /** Serializes with sorted keys so that equal values produce identical text. */
-export function stableStringify(value: unknown): string {
+function stableStringify(value: unknown): string {
   return JSON.stringify(value, (_, item) =>
     isPlainRecord(item) ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,
   );

@@ -7,6 +7,7 @@ import { completeInterview, referenceDesignFor } from "#tests/support/interview/
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
+import { topics } from "../questions/question.ts";
 import { readRecording } from "../recording/read-recording.ts";
 import { printRecording, type Recording, removePrivateEvents } from "../recording/recording.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
@@ -93,10 +94,10 @@ test("evidence gives the minute from which each condition was met until the end"
 });
 
 test("a topic counts only before the first database", () => {
-  const asked = { type: "topic", topic: "load" } as const;
+  const question = { type: "topic", topic: "load" } as const;
   const [first, later] = [
-    evidenceOf(appendSteps(empty, asked, reference)),
-    evidenceOf(appendSteps(empty, reference, asked)),
+    evidenceOf(appendSteps(empty, question, reference)),
+    evidenceOf(appendSteps(empty, reference, question)),
   ];
   expect([first, later].map((evidence) => withId(evidence, "topic load")?.isMet)).toEqual([true, false]);
 });

@@ -23,8 +23,8 @@ function listFeatures(design: Design): readonly string[] {
  * can describe a journey in other words, so the check never fails.
  */
 export function checkFeatures({ start, question, events }: Recording, design: Design): Check | null {
-  const said = answersTo(events, featureItem).filter((text) => text !== "");
-  const features = [...said, ...listFeatures(design), ...noteLines(design, "Requirements")];
+  const typed = answersTo(events, featureItem).filter((text) => text !== "");
+  const features = [...typed, ...listFeatures(design), ...noteLines(design, "Requirements")];
   const journeys = [...start.journeys.values()];
   if (features.length === 0 || journeys.length === 0) return null;
   const covered = features

@@ -11,19 +11,20 @@ import type { DataFlow, StoredQuestion } from "./stored-schemas.ts";
 export function upgradeQuestion(stored: StoredQuestion, kinds: KindDirectory): Question {
   const { data, ...question } = stored;
   const entities = stored.entities ?? (data && withUniqueIds(data).map((flow) => toEntity(flow, stored.roles ?? [])));
-  const board = upgradeBoard(stored.board, kinds);
-  if (data === undefined && sameJson(board, stored.board)) return question;
-  return { ...question, ...(entities && { entities }), board, knownAs: stored.knownAs ?? questionChecksum(stored) };
+  const spec = upgradeSpec(stored.board, kinds);
+  if (data === undefined && sameJson(spec, stored.board)) return question;
+  const knownAs = stored.knownAs ?? questionChecksum(stored);
+  return { ...question, ...(entities && { entities }), board: spec, knownAs };
 }
 
-/** A board doesn't state its design format, and upgrading a current record changes nothing. */
-function upgradeBoard(board: Question["board"], kinds: KindDirectory): Question["board"] {
-  if ("template" in board) return board;
+/** The clients and journeys have no design format of their own, and upgrading a current record changes nothing. */
+function upgradeSpec(spec: Question["board"], kinds: KindDirectory): Question["board"] {
+  if ("template" in spec) return spec;
   const format = { version: 1, kinds };
   return {
-    ...board,
-    nodes: board.nodes.map((node) => upgradeRecord("nodes", node, format)),
-    journeys: board.journeys.map((journey) => upgradeRecord("journeys", journey, format)),
+    ...spec,
+    nodes: spec.nodes.map((node) => upgradeRecord("nodes", node, format)),
+    journeys: spec.journeys.map((journey) => upgradeRecord("journeys", journey, format)),
   };
 }
 
