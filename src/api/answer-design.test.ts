@@ -1,9 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { designOf } from "#tests/support/io/sample-designs.ts";
+import { solve } from "#tests/support/solved-state.ts";
 import { analyze, readDesign, simulate, whatIf } from "./api.ts";
+import { parseQuestion } from "./parse-question.ts";
 import type { WhatIfOptions } from "./types.ts";
 
-const shop = readDesign(readFileSync("tests/stored-designs/v1-with-questions.plimsoll.json"));
+const shopFile = readFileSync("tests/stored-designs/v1-with-questions.plimsoll.json", "utf8");
+const shop = readDesign(shopFile);
 
 test("a spike adds its totals and an answer to the unchanged outage list", () => {
   const { spike, answer, ...outages } = whatIf(shop, { spike: 4, for: "1h 30m", load: 0.5 });
@@ -22,20 +26,21 @@ test("a saved scenario has the same answer as its options", () => {
 });
 
 test("a spike combines with failures", () => {
-  const { answer, spike } = whatIf(shop, { spike: 2, down: ["API=2", "e2"], slow: "db=3x", for: "90s", first: 1 });
+  const options = { spike: 2, down: ["API=2", "e2"], slow: "db=3x", for: "90s", first: 1 };
+  const question = parseQuestion(solve(designOf(shopFile)), options);
   const effects = [
     { type: "traffic", amount: 2 },
     { type: "down", target: "api", amount: 2 },
     { type: "partition", target: "e2" },
     { type: "slow", target: "db", amount: 3 },
   ];
-  expect(answer?.question).toMatchObject({ type: "failure", effects });
-  expect(spike?.durationMs).toBe(90_000);
+  expect(question).toMatchObject({ type: "failure", effects });
+  expect(whatIf(shop, options).spike?.durationMs).toBe(90_000);
 });
 
 test("a swap accepts names in any letter case", () => {
   const { answer } = whatIf(shop, { swap: "ORDERS DB=mysql", first: 1 });
-  expect(answer).toMatchObject({ title: "Swap Orders DB to MySQL", question: { target: "db" } });
+  expect(answer).toMatchObject({ title: "Swap Orders DB to MySQL", question: { type: "swap" } });
 });
 
 test.each<[WhatIfOptions, string]>([

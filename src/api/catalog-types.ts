@@ -12,6 +12,8 @@ export interface Kind {
   readonly title: string;
   readonly category: string;
   readonly summary: string;
+  /** True if it contains other components, as a zone does. */
+  readonly container: boolean;
   readonly settings: readonly Setting[];
   /** A preset's `id` never changes, but its `title` can. */
   readonly presets: readonly Readonly<{ id: string; title: string; settings: Readonly<Record<string, unknown>> }>[];

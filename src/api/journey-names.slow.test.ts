@@ -21,8 +21,8 @@ describe("generated journey names", () => {
     expect(text.match(storedName)).toBeNull();
   });
 
-  it("still name the rows of a comparison's JSON", () => {
+  it("don't name the rows of a comparison's JSON", () => {
     const names = compare(design, design).metrics.map(({ name }) => name);
-    expect(names).toContainEqual(expect.stringMatching(/^Users: writes \(/));
+    expect(names).toContain("Writes from Users (p99)");
   });
 });

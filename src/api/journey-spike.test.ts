@@ -41,7 +41,8 @@ test.each([{ spike: 8, for: "10s", journey: "month-END invoicing" }, { question:
   (options) => {
     expect(whatIf(design, options)).toMatchObject({
       answer: { title: expect.stringMatching(/^“Month-end invoicing” spikes 8× for 10\ss$/) },
-      spike: { journeys: [{ requests: 400 }, { requests: 800 }] },
+      // The other journey sends 400 requests, and this one 8 × 100.
+      spike: { requests: 400 + 800 },
     });
   },
 );

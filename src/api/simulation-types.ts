@@ -1,7 +1,7 @@
 import type { Outcome, Percentiles } from "./result-types.ts";
 
-/** An estimate with a 95% confidence interval of `value` ± `halfWidth95`. Null if there are too few samples. */
-export type Measured = Readonly<{ value: number | null; halfWidth95: number | null }>;
+/** An estimate with a 95% confidence interval of `value` ± `halfWidth95`. If either is null, `reason` says why. */
+export type Measured = Readonly<{ value: number | null; halfWidth95: number | null; reason?: string }>;
 
 export interface Simulation {
   readonly format: "plimsoll-simulation";
@@ -41,6 +41,7 @@ export interface Simulation {
     arrivalsPerSecond: number;
     utilization: number;
     queueLength: number;
+    waitMs: Pick<Percentiles<Measured>, "mean" | "p99">;
   }>[];
   /** The event log of the first run. `amount` depends on `type`, such as an instance count or a slowdown factor. */
   readonly happenings: readonly Readonly<{
@@ -57,6 +58,8 @@ export interface Simulation {
       figure: string;
       measured: Measured;
       theory: number | null;
+      /** `off` means that they differ by more than the confidence interval and the model's typical error. */
+      verdict: "within-interval" | "within-joint-interval" | "within-stated-error" | "off" | "unknown";
     }>[];
     /** Why there are no rows, as for a scenario that changes over time. */
     readonly withoutTheory: string | null;

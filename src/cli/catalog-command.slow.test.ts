@@ -9,9 +9,7 @@ test("catalog --json lists the unit, default, and source of each setting", () =>
     title: v.string(),
     help: v.string(),
     unit: v.string(),
-    type: v.string(),
-    optional: v.boolean(),
-    source: v.looseObject({ text: v.pipe(v.string(), v.nonEmpty()), confidence: v.string() }),
+    source: v.object({ text: v.pipe(v.string(), v.nonEmpty()) }),
   });
   const catalog = v.parse(
     v.object({

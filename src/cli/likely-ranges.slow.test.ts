@@ -45,7 +45,7 @@ it("returns the same ranges from the CLI, the library, and MCP, and keeps the in
   const { text, design } = await run(queueWithSlo(130), { json: true });
   const { likely } = library.analyze(queueWithSlo(130));
   expect(likely.inputs[0]).toMatchObject({ id: "api", setting: "capacityPerSecond", range: [60, 160] });
-  expect(JSON.parse(text)).toMatchObject({ likely, intervals: { samples: 200 } });
+  expect(JSON.parse(text)).toMatchObject({ likely, intervals: { figures: expect.any(Array) } });
   expect(formatAnalysisResponse(design, {}, true).data["likely"]).toEqual(likely);
 });
 

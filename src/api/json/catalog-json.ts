@@ -20,6 +20,7 @@ function kindJson(kind: ComponentKind): Kind {
     title: kind.title,
     category: kind.category,
     summary: kind.summary,
+    container: kind.isContainer,
     settings: kind.form.map(settingJson),
     presets: kind.presets.map(({ id, title, settings }) => ({ id, title, settings })),
     rules: kind.rules.map(({ id, title, firesWhen, source }) => ({ id, title, firesWhen, source })),

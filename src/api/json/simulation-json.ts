@@ -26,10 +26,17 @@ export function simulationJson({ report, comparison }: DesignRunReport): Simulat
       arrivalsPerSecond: node.arrivalsPerSecond,
       utilization: node.utilization,
       queueLength: node.queueLength,
+      waitMs: node.waitMs,
     })),
     happenings: report.happenings,
     comparison: {
-      rows: comparison.rows.map(({ part, figure, measured, theory }) => ({ part, figure, measured, theory })),
+      rows: comparison.rows.map(({ part, figure, measured, theory, verdict }) => ({
+        part,
+        figure,
+        measured,
+        theory,
+        verdict,
+      })),
       withoutTheory: comparison.withoutTheory,
     },
   };
