@@ -1,10 +1,10 @@
 import { formatUnread } from "#src/analysis/metrics/text/describe-unread.ts";
 import { joinNonEmpty } from "#src/core/util/collections.ts";
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import type { Level } from "#src/features/interview/model/questions/question.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
-import { openInterviewFile } from "#src/features/interview/model/recording/open-interview-file.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
+import { openInterviewFile } from "#src/features/interview/model/reading/open-interview-file.ts";
 import { type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { writeAiReview } from "#src/features/interview/model/report/ai-review.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { loadQuestion } from "#src/features/interview/model/questions/question-catalog.ts";
-import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
+import { readQuestion } from "#src/features/interview/model/reading/read-question.ts";
 import { decodeFileText, describeUndecodable } from "#src/io/decode-file-text.ts";
 import { invalidFile } from "./cli-errors.ts";
 import { questionNotFound } from "./list-questions.ts";

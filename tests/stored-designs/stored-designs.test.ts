@@ -7,7 +7,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { required } from "#src/core/util/required.ts";
 import { listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import { readGoals } from "#src/features/interview/model/goals/goals.ts";
-import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
+import { readRecording } from "#src/features/interview/model/reading/read-recording.ts";
 import { printRecording } from "#src/features/interview/model/recording/recording.ts";
 
 const names = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".plimsoll.json"));
@@ -24,8 +24,13 @@ describe("frozen design files from earlier releases", () => {
     const printed = printDesignFile(read.value);
     expect(readDesignFile(printed, kindDirectory)).toEqual(read);
     // The upgrade changes no value in these files.
-    const withoutChecksums = (text: string) => JSON.parse(text, (key, value) => (key === "guessChecksum" ? undefined : value));
-    expect(withoutChecksums(printed)).toEqual({ name: "Untitled design", ...withoutChecksums(textOf(name)), version: 2 });
+    const withoutChecksums = (text: string) =>
+      JSON.parse(text, (key, value) => (key === "guessChecksum" ? undefined : value));
+    expect(withoutChecksums(printed)).toEqual({
+      name: "Untitled design",
+      ...withoutChecksums(textOf(name)),
+      version: 2,
+    });
   });
 
   test("a stored proposal applies", () => {

@@ -3,7 +3,7 @@ import type { Problem } from "#src/core/design/document.ts";
 import { suggestsNewerRelease } from "#src/core/design/file/newer-release.ts";
 import { checkBackupSize, listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import type { BackupReaderMessage, BackupReaderRequest } from "#src/features/backup/storage/backup-messages.ts";
-import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
+import { readRecording } from "#src/features/interview/model/reading/read-recording.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 
 const pendingEntries: (() => BackupReaderMessage<Recording>)[] = [];

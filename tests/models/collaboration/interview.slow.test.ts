@@ -6,8 +6,8 @@ import { joinRoom } from "#src/features/collaboration/transport/relay-room.ts";
 import { createTicket } from "#src/features/collaboration/transport/room-ticket.ts";
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
+import { readRecording } from "#src/features/interview/model/reading/read-recording.ts";
 import { feedbackEvent, listFeedback } from "#src/features/interview/model/recording/feedback.ts";
-import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
 import {
   candidate,
   canMergeRecordings,

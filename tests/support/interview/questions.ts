@@ -4,7 +4,7 @@ import { type EvaluatedCondition, evaluateConditions } from "#src/features/inter
 import { appliesAtLevel, levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { loadQuestion } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadReferenceDesign, loadSpec } from "#src/features/interview/model/questions/question-designs.ts";
-import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
+import { readQuestion } from "#src/features/interview/model/reading/read-question.ts";
 
 export async function questionOf(id: string): Promise<Question> {
   const read = readQuestion((await loadQuestion(id)) ?? "");

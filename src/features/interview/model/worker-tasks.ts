@@ -4,7 +4,7 @@ import { evaluateDesign } from "./evaluation/evaluate-design.ts";
 import { hintRepair } from "./evaluation/failures/find-repair.ts";
 import { generatePrompts } from "./follow-ups/generate-prompts.ts";
 import { designToQuestion } from "./goals/design-to-question.ts";
-import { openInterviewFile } from "./recording/open-interview-file.ts";
+import { openInterviewFile } from "./reading/open-interview-file.ts";
 import { writeAiReview } from "./report/ai-review.ts";
 import { renderCompactDiagram } from "./report/compact-diagram.ts";
 import { compareWithReference } from "./report/compare-with-reference.ts";

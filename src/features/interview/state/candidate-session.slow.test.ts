@@ -17,10 +17,10 @@ import { throwCurveballEvents } from "#src/features/interview/model/curveballs/t
 import { deepDiveQuestion } from "#src/features/interview/model/deep-dives/branches.ts";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { confirmPathEvent } from "#src/features/interview/model/evaluation/confirmations.ts";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
 import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "#src/features/interview/model/round/events.ts";

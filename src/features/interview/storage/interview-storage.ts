@@ -3,12 +3,12 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Connection } from "#src/editor/storage/connection.ts";
 import type { InterviewEventRecord, InterviewRecord, PlimsollDatabase } from "#src/editor/storage/database.ts";
+import { hasOutdatedEdits, upgradeRecording } from "#src/features/interview/model/reading/upgrade-recording.ts";
 import {
   mergeEventLogs,
   printRecordingHeader,
   type Recording,
 } from "#src/features/interview/model/recording/recording.ts";
-import { hasOutdatedEdits, upgradeRecording } from "#src/features/interview/model/upgrade/upgrade-recording.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 
 /** A result from another rubric could contradict the review, so it's ignored until the review saves a new one. */

@@ -32,7 +32,7 @@ export function withInterviewBackups(storage: InterviewStorage): InterviewStorag
     const file = await (await (await interviewBackupFolder(false))?.getFileHandle(id))?.getFile();
     const text = (await file?.text()) ?? "";
     const me = text.slice(0, text.indexOf("\n"));
-    const parsed = (await import("#src/features/interview/model/recording/read-recording.ts")).readRecording(
+    const parsed = (await import("#src/features/interview/model/reading/read-recording.ts")).readRecording(
       text.slice(me.length),
     );
     if (parsed.ok)

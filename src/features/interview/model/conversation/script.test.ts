@@ -9,8 +9,8 @@ import {
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { deepDiveQuestion, isApproach, isComparison, nextBranch, proseQuestion } from "../deep-dives/branches.ts";
 import { deepDivesOf } from "../deep-dives/deep-dive-state.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { listSeen } from "../recording/earlier-attempts.ts";
-import { readRecording } from "../recording/read-recording.ts";
 import { printRecording, type Recording } from "../recording/recording.ts";
 import { eventsOf } from "../round/events.ts";
 import type { FollowUpQuestion } from "../round/follow-up-question.ts";

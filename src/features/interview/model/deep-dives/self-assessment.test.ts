@@ -8,7 +8,7 @@ import {
 } from "#tests/support/interview/answer-interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
-import { readRecording } from "../recording/read-recording.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { printRecording, type Recording } from "../recording/recording.ts";
 import { writeTopicReview } from "../report/topic-review.ts";
 import { takeHomeCopy } from "../room/disclosed-question.ts";

@@ -4,7 +4,7 @@ import { findById } from "#src/core/util/collections.ts";
 import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { withSettings } from "#tests/support/interview/interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
-import { readRecording } from "../recording/read-recording.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { printRecording, type Recording, specOf } from "../recording/recording.ts";
 import { createReplay, lastDesign } from "../recording/replay.ts";
 import { endTimeOf, roundOf } from "../round/interview-round.ts";

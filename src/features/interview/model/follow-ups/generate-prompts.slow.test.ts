@@ -4,7 +4,7 @@ import { withSettings } from "#tests/support/interview/interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { throwCurveballEvents } from "../curveballs/throw-curveball.ts";
 import { confirmationsOf } from "../evaluation/confirmations.ts";
-import { readRecording } from "../recording/read-recording.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { printRecording, type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";

@@ -10,7 +10,7 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import type { Question } from "../questions/question.ts";
 import { loadReferenceDesign, loadSpec } from "../questions/question-designs.ts";
-import { readQuestion } from "../questions/read-question.ts";
+import { readQuestion } from "../reading/read-question.ts";
 import { takeHomeCopy } from "../room/disclosed-question.ts";
 import { designToQuestion } from "./design-to-question.ts";
 

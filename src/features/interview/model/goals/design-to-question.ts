@@ -16,7 +16,7 @@ import { fillsAny, sharedRoles } from "../evaluation/roles/shared-roles.ts";
 import { openSketch } from "../questions/prompt-question.ts";
 import type { Condition, Question, QuestionEntity } from "../questions/question.ts";
 import { durableStores, transientStores } from "../questions/question-entities.ts";
-import { readQuestion } from "../questions/read-question.ts";
+import { readQuestion } from "../reading/read-question.ts";
 import { answerForTopic, targetTopics } from "../round/topics.ts";
 import { type Goal, goalsToQuestion } from "./goals.ts";
 

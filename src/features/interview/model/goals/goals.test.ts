@@ -5,7 +5,7 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
-import { readQuestion } from "../questions/read-question.ts";
+import { readQuestion } from "../reading/read-question.ts";
 import { describeGoalGap, type Goal, goalsToQuestion, readGoals, withGoal } from "./goals.ts";
 
 /**

@@ -3,16 +3,16 @@ import { appendDrawing, confirmAllPaths, startCurrentRecording } from "#tests/su
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
-import { readRecording } from "../recording/read-recording.ts";
+import { fetchQuestion } from "../reading/fetch-question.ts";
+import { readQuestion } from "../reading/read-question.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { printRecording, type Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { writeAiReview } from "../report/ai-review.ts";
 import { takeHomeCopy } from "../room/disclosed-question.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { pendingDisclosures } from "../steps/disclosures.ts";
-import { fetchQuestion } from "./load-model-answer.ts";
 import { loadInitialDesign } from "./question-designs.ts";
-import { readQuestion } from "./read-question.ts";
 
 const file = { format: "plimsoll-question", title: "Hotels", asks: "Design a hotel reservation system." };
 

@@ -1,10 +1,10 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { questionOf } from "#tests/support/interview/questions.ts";
+import { readQuestion } from "../reading/read-question.ts";
 import { loadModelAnswer } from "./load-model-answer.ts";
 import { questionEntries } from "./question-catalog.ts";
 import { loadReferenceDesign } from "./question-designs.ts";
-import { readQuestion } from "./read-question.ts";
 
 const questions = await Promise.all(questionEntries.map(({ id }) => questionOf(id)));
 const designQuestions = questions.filter(({ kind }) => kind === "design");

@@ -6,11 +6,11 @@ import { minuteMs } from "#src/core/util/time-units.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { bySize } from "#tests/support/sample-size.ts";
+import { openInterviewFile } from "../reading/open-interview-file.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { buildTimelineEntries, effectsAt } from "../report/timeline-entries.ts";
 import { maxInterviewEvents } from "../round/event-schema.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { openInterviewFile } from "./open-interview-file.ts";
-import { readRecording } from "./read-recording.ts";
 import { canMergeRecordings, mergeEventLogs, printRecording, removePrivateEvents } from "./recording.ts";
 import { createReplay } from "./replay.ts";
 

@@ -4,13 +4,13 @@ import { checkValueLimits } from "#src/core/design/file/check-shape.ts";
 import { currentVersion } from "#src/core/design/file/format-version.ts";
 import type { Parsed } from "#src/core/design/schema-builders.ts";
 import { idSchema, label, listOf } from "#src/core/design/schema-builders.ts";
-import { validateQuestionSpec } from "../questions/read-question.ts";
+import { validateQuestionSpec } from "../reading/read-question.ts";
+import { storedEventsSchema, storedQuestionSchema } from "../reading/stored-schemas.ts";
+import { upgradeEvent } from "../reading/upgrade-event.ts";
+import { upgradeQuestion } from "../reading/upgrade-question.ts";
 import { elapsedMsSchema, maxInterviewEvents } from "../round/event-schema.ts";
 import type { InterviewEvent } from "../round/events.ts";
 import { interviewLengths } from "../round/phases.ts";
-import { storedEventsSchema, storedQuestionSchema } from "../upgrade/stored-schemas.ts";
-import { upgradeEvent } from "../upgrade/upgrade-event.ts";
-import { upgradeQuestion } from "../upgrade/upgrade-question.ts";
 import { receiptSchema } from "./receipt.ts";
 
 /** A message doesn't state its design format, and has no question to label an event with. */

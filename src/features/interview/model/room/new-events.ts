@@ -1,4 +1,4 @@
-import { validateEventLog } from "../recording/read-recording.ts";
+import { validateEventLog } from "../reading/read-recording.ts";
 import { candidate, eventKey, mergeEventLogs, type Recording } from "../recording/recording.ts";
 import { designAfter } from "../recording/replay.ts";
 import { maxInterviewEvents } from "../round/event-schema.ts";

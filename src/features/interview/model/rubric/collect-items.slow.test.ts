@@ -8,7 +8,7 @@ import { appendSteps, startRecording } from "#tests/support/interview/recording.
 import { transcriptOf } from "../conversation/transcript.ts";
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
 import { topics } from "../questions/question.ts";
-import { readRecording } from "../recording/read-recording.ts";
+import { readRecording } from "../reading/read-recording.ts";
 import { printRecording, type Recording, removePrivateEvents } from "../recording/recording.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
 import { eventsOf, type InterviewEventData } from "../round/events.ts";

@@ -10,7 +10,7 @@ import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
 import { isCandidateCopy, isOwnPrompt, type Question } from "../questions/question.ts";
 import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
-import { readQuestion } from "../questions/read-question.ts";
+import { readQuestion } from "../reading/read-question.ts";
 import { printRecording, type Recording } from "../recording/recording.ts";
 import { disclosedQuestion } from "../room/disclosed-question.ts";
 import type { InterviewEventData } from "../round/events.ts";

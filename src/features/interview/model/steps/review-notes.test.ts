@@ -3,7 +3,7 @@ import { diffDesigns } from "#src/core/design/change.ts";
 import { startCurrentRecording } from "#tests/support/interview/confirm.ts";
 import { withText } from "#tests/support/interview/notes.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
-import { fetchQuestion } from "../questions/load-model-answer.ts";
+import { fetchQuestion } from "../reading/fetch-question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { roundOf } from "../round/interview-round.ts";

@@ -6,7 +6,7 @@ import { LocalLinkWarning, usePublicLinks } from "#src/editor/shared/public-link
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
 import { takeHomeCopy } from "#src/features/interview/model/room/disclosed-question.ts";
 import styles from "../review/review.module.css";
 import { LinkField } from "../room/link-field.tsx";

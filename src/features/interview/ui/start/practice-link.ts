@@ -1,7 +1,7 @@
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { levels, type Question } from "#src/features/interview/model/questions/question.ts";
-import { readQuestion } from "#src/features/interview/model/questions/read-question.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
+import { readQuestion } from "#src/features/interview/model/reading/read-question.ts";
 import { questionChecksum } from "#src/features/interview/model/recording/recording.ts";
 import { interviewLengths } from "#src/features/interview/model/round/phases.ts";
 import type { InterviewSetup } from "./interview-setup.ts";

@@ -11,10 +11,10 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { openSketch, promptQuestion } from "#src/features/interview/model/questions/prompt-question.ts";
 import { type Level, levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
 import {
   interviewLengths,
   mainPhases,

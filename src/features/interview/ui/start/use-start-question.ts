@@ -1,6 +1,6 @@
 import { useTransition } from "react";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import { fetchQuestion } from "#src/features/interview/model/questions/load-model-answer.ts";
+import { fetchQuestion } from "#src/features/interview/model/reading/fetch-question.ts";
 import { type InterviewSetup, nearestLevel, type SetupPreferences } from "./interview-setup.ts";
 
 type StartQuestion = (id: string, preferences: SetupPreferences) => void;

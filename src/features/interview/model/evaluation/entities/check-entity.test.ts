@@ -7,7 +7,7 @@ import { drawSketch, scoreDesign } from "#tests/support/interview/sketches.ts";
 import type { Question } from "../../questions/question.ts";
 import { loadSpec } from "../../questions/question-designs.ts";
 import { placementId } from "../../questions/question-entities.ts";
-import { readQuestion } from "../../questions/read-question.ts";
+import { readQuestion } from "../../reading/read-question.ts";
 import type { Recording } from "../../recording/recording.ts";
 import { lastDesign } from "../../recording/replay.ts";
 import { eventsOf } from "../../round/events.ts";

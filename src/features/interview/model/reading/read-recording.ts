@@ -11,11 +11,11 @@ import { quote, type ValidationError, ValidationErrorList } from "#src/core/desi
 import { limits } from "#src/core/design/limits.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { validateQuestionSpec } from "../questions/read-question.ts";
+import { candidate, type Recording } from "../recording/recording.ts";
 import type { InterviewEvent } from "../round/events.ts";
-import { storedRecordingSchema } from "../upgrade/stored-schemas.ts";
-import { upgradeRecording } from "../upgrade/upgrade-recording.ts";
-import { candidate, type Recording } from "./recording.ts";
+import { validateQuestionSpec } from "./read-question.ts";
+import { storedRecordingSchema } from "./stored-schemas.ts";
+import { upgradeRecording } from "./upgrade-recording.ts";
 
 const bounds = { textLength: limits.textLength, values: 2_000_000 } as const;
 /**

@@ -9,11 +9,11 @@ import { type Path, quote, type ValidationError, ValidationErrorList } from "#sr
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { idsOf, indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { type StoredQuestion, storedQuestionSchema } from "../upgrade/stored-schemas.ts";
-import { upgradeQuestion } from "../upgrade/upgrade-question.ts";
-import { openSketch, promptQuestion } from "./prompt-question.ts";
-import { type Question, sharedRoleIds } from "./question.ts";
-import { withEntityFields } from "./question-entities.ts";
+import { openSketch, promptQuestion } from "../questions/prompt-question.ts";
+import { type Question, sharedRoleIds } from "../questions/question.ts";
+import { withEntityFields } from "../questions/question-entities.ts";
+import { type StoredQuestion, storedQuestionSchema } from "./stored-schemas.ts";
+import { upgradeQuestion } from "./upgrade-question.ts";
 
 type Report = (path: Path, message: string, expected: string) => void;
 

@@ -4,9 +4,9 @@ import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decodeFileText, describeUndecodable } from "#src/io/decode-file-text.ts";
 import { detectInterviewFormat } from "#src/io/interview-format.ts";
 import type { Question } from "../questions/question.ts";
-import { readQuestion } from "../questions/read-question.ts";
+import type { Recording } from "../recording/recording.ts";
+import { readQuestion } from "./read-question.ts";
 import { readRecording } from "./read-recording.ts";
-import type { Recording } from "./recording.ts";
 
 type InterviewFile = { readonly recording: Recording } | { readonly question: Question };
 

@@ -3,9 +3,7 @@ import { expect, test } from "vitest";
 import { limits } from "#src/core/design/limits.ts";
 import { findById } from "#src/core/util/collections.ts";
 import { transcriptOf } from "../conversation/transcript.ts";
-import { readQuestion } from "../questions/read-question.ts";
 import { listNotes } from "../recording/list-notes.ts";
-import { readRecording } from "../recording/read-recording.ts";
 import {
   canMergeRecordings,
   eventKey,
@@ -19,13 +17,13 @@ import { readMessage } from "../room/messages.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { assessDeepDive } from "../rubric/assess-deep-dives.ts";
 import { assessScope } from "../steps/assess-scope.ts";
+import { readQuestion } from "./read-question.ts";
+import { readRecording } from "./read-recording.ts";
 
-function storedFile(name: string) {
-  const file = new URL(`../../../../../tests/stored-designs/${name}.plimsoll-interview.json`, import.meta.url);
-  return JSON.parse(readFileSync(file, "utf8"));
-}
-
-const [shortLinks, pastebin] = [storedFile("v1-short-links"), storedFile("v2-pastebin")];
+const [shortLinks, pastebin] = [
+  new URL("../../../../../tests/stored-designs/v1-short-links.plimsoll-interview.json", import.meta.url),
+  new URL("../../../../../tests/stored-designs/v2-pastebin.plimsoll-interview.json", import.meta.url),
+].map((file) => JSON.parse(readFileSync(file, "utf8")));
 
 function read(file: object): Recording {
   const result = readRecording(JSON.stringify(file));
