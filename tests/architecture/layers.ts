@@ -111,7 +111,6 @@ export const layers: readonly Layer[] = [
     packages: [
       "@fontsource/inter",
       "@rgrove/parse-xml",
-      "csv-parse",
       "diff",
       "entities",
       "fflate",

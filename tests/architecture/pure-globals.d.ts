@@ -32,8 +32,3 @@ declare module "*.woff2?inline" {
   // biome-ignore lint/style/noDefaultExport: the bundler generates a default export.
   export default dataUrl;
 }
-
-/** The package's own types would add all of Node.js's globals, although this build doesn't use them. */
-declare module "csv-parse/browser/esm/sync" {
-  export function parse(text: string, options: object): string[][];
-}

@@ -1,4 +1,3 @@
-import { parse as parseCsv } from "csv-parse/browser/esm/sync";
 import { normalizeNumberText } from "#src/core/util/amounts/normalize-number-text.ts";
 import { interpretNumber } from "#src/core/util/amounts/number-interpretations.ts";
 import { ascending, maxBy } from "#src/core/util/collections.ts";
@@ -26,40 +25,34 @@ const maxColumns = 200;
 /** A sample's row starts with its time, which k6 puts after the metric's name. */
 const sampleStart = /^"?(?:\w+"?[,;\t]"?)?(?:\d{10}|\d{2,4}[/-]\d\d[/-]\d{2,4}[ T]\d\d:)[\w:.+-]{0,30}"?[,;\t]/m;
 
-const sampleBreak = new RegExp(`\\n(?=${sampleStart.source})`, "m");
-/** The parser returns all of its rows at once, and a file can have millions. */
-const chunkLength = 100_000;
-
+/** Splits RFC 4180 text into rows. It tolerates spaces around cells, and quotes inside unquoted cells. */
 function* splitRows(text: string, from: number, separator: string): Generator<readonly string[]> {
+  const lineEnd = (index: number) => text.indexOf("\n", index) + 1 || text.length + 1;
   for (let start = from; start < text.length;) {
-    const limit = start + chunkLength;
-    // A line break can be inside a quoted cell, but not if a sample follows it.
-    const toSample = text.slice(limit, limit + chunkLength).search(sampleBreak);
-    const end = text.indexOf("\n", limit + Math.max(0, toSample)) + 1 || text.length;
-    for (const cells of parseRows(text.slice(start, end), separator)) yield cells.slice(0, maxColumns);
+    let end = lineEnd(start);
+    let rest: string | null = text.slice(start, end - 1);
+    const cells: string[] = [];
+    while (cells.length < maxColumns && rest?.includes('"')) {
+      let quoted = "";
+      if (/^ {0,9}"/.test(rest)) {
+        const open = end - 1 - rest.length + rest.indexOf('"');
+        let close = text.indexOf('"', open + 1);
+        while (close >= 0 && text[close + 1] === '"') close = text.indexOf('"', close + 2);
+        const inside = close < 0 ? "" : text.slice(open, close);
+        const isCell = close >= 0 && /^ *(?:[,;\t|\n]|$)/.test(text.slice(close + 1, close + 10));
+        // A stray quote must not swallow the rows up to the next one.
+        if (isCell && (close < end || !sampleStart.test(inside))) {
+          quoted = inside.slice(1).replaceAll('""', '"');
+          if (close >= end) end = lineEnd(close);
+          rest = text.slice(close + 1, end - 1);
+        }
+      }
+      const next: number = rest.indexOf(separator);
+      cells.push(quoted + (next < 0 ? rest : rest.slice(0, next)));
+      rest = next < 0 ? null : rest.slice(next + 1);
+    }
+    yield cells.concat(rest?.split(separator, maxColumns) ?? []);
     start = end;
-  }
-}
-
-/** Tools don't always quote their text, so a stray quote must not swallow the samples up to the next one. */
-function parseRows(text: string, separator: string): readonly (readonly string[])[] {
-  if (text.includes('"')) {
-    const rows = parseQuoted(text, separator);
-    if (rows?.every((cells) => !cells.some((cell) => sampleBreak.test(cell)))) return rows;
-    const samples = text.split(sampleBreak);
-    if (samples.length > 1) return samples.flatMap((sample) => parseRows(sample, separator));
-  }
-  // Text without valid quotes needs no parser, and splitting it is ten times faster.
-  const lines = text.replace(/\n$/, "").split("\n");
-  return lines.map((line) => line.split(separator, maxColumns));
-}
-
-/** Returns null if the text isn't RFC 4180 CSV. */
-function parseQuoted(text: string, delimiter: string): readonly (readonly string[])[] | null {
-  try {
-    return parseCsv(text, { delimiter, relax_column_count: true, trim: true });
-  } catch {
-    return null;
   }
 }
 
