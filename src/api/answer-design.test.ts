@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { designOf } from "#tests/support/io/sample-designs.ts";
+import { kindDirectory } from "#library/catalog.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { analyze, readDesign, simulate, whatIf } from "./api.ts";
+import { unwrapOrThrow } from "./design-error.ts";
 import { parseQuestion } from "./parse-question.ts";
 import type { WhatIfOptions } from "./types.ts";
 
@@ -27,7 +29,7 @@ test("a saved scenario has the same answer as its options", () => {
 
 test("a spike combines with failures", () => {
   const options = { spike: 2, down: ["API=2", "e2"], slow: "db=3x", for: "90s", first: 1 };
-  const question = parseQuestion(solve(designOf(shopFile)), options);
+  const question = parseQuestion(solve(unwrapOrThrow(readDesignFile(shopFile, kindDirectory))), options);
   const effects = [
     { type: "traffic", amount: 2 },
     { type: "down", target: "api", amount: 2 },

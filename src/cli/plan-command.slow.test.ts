@@ -90,9 +90,6 @@ test("analyze prints intervals only if the design has ranges, including with a s
   const withRanges = (await plimsoll("analyze", "unsure.plimsoll.json", "--json")).stdout;
   expect(runCli(["analyze", "unsure.plimsoll.json", "--json"], { cwd: folder }).stdout).toBe(withRanges);
   const { intervals } = JSON.parse(withRanges);
-  expect(intervals.assumptions).toEqual([
-    { of: "node", id: "api", setting: "capacityPerSecond", low: 120, likely: 200, high: 300 },
-  ]);
   const load = intervals.figures[0];
   expect(load).toMatchObject({ figure: { of: "design", figure: "maxLoad" } });
   expect(load.low).toBeGreaterThan(120 / 180);

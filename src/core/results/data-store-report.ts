@@ -1,7 +1,5 @@
 export interface StoreReport {
   readonly node: string;
-  /** False if no response depends on the data store, for example if it's written only through a queue. */
-  readonly isWaitedFor: boolean;
   /** Replicas of each record, including the primary and its standbys. */
   readonly copies: number;
   /**

@@ -83,8 +83,6 @@ export interface LoadTestRun extends LoadTestReading {
   readonly format: string;
   /** An open loop sends at a set rate. In a closed loop, each user waits for a response before sending again. */
   readonly loop: "open" | "closed" | null;
-  /** True if `latencyMs` counts failed requests too. */
-  readonly latencyIncludesFailures: boolean;
   /** The busiest first. Empty if the file has only totals. */
   readonly endpoints: readonly LoadTestEndpoint[];
   /**

@@ -168,7 +168,6 @@ function finishRun(tool: LoadTestTool, format: string, raw: RawRun): LoadTestRun
     tool,
     format,
     loop: run.loop,
-    latencyIncludesFailures: run.latencyIncludesFailures ?? true,
     ...total,
     caveats: [...total.caveats, ...(all.length > maxEndpoints ? [createCaveat("skipped-rows", truncation)] : [])],
     endpoints: endpoints.map((endpoint) => ({

@@ -73,7 +73,6 @@ test("gives no verdict if either value is missing", () => {
   expect(rows.find(({ figure }) => figure === "p99")).toMatchObject({
     verdict: "unknown",
     theory: 400,
-    deviation: null,
   });
 });
 

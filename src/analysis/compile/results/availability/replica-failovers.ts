@@ -63,11 +63,7 @@ export function replicasUnderSla(
  * together.
  */
 export interface OutageComponent extends FailureComponent {
-  readonly failover: {
-    readonly node: number;
-    /** Fraction of time spent failing over, counting only failures of the node's containers, such as its zone. */
-    readonly unavailabilityFromContainers: number;
-  } | null;
+  readonly failover: { readonly node: number } | null;
   /** For a redundant node: the index of the failure that takes it and its peers down together. */
   readonly commonCauseIndex?: number;
   /**
@@ -105,19 +101,13 @@ export function withReplicaFailovers(
     const containerFailures = containersOf(resolved.design.nodes, node.node)
       .flatMap(({ id }) => nodes[nodeIndexOf(resolved, id)] ?? [])
       .reduce<FailureMetrics>(eitherDown, onlyItem(zones) ?? { unavailability: 0, failuresPerHour: 0 });
-    const failoverDowntimeOf = (failures: FailureMetrics) => failoverMetrics(failures, afterMs / hourMs);
     // Failovers to a standby already cover every failure of the primary, and so does the SLA of a cluster.
     const isCounted = failover !== null || replicasUnderSla(resolved, each).length === each.replicas.length;
-    const promotion = failoverDowntimeOf(isCounted ? containerFailures : eitherDown(containerFailures, units));
+    const failures = isCounted ? containerFailures : eitherDown(containerFailures, units);
+    const promotion = failoverMetrics(failures, afterMs / hourMs);
     const failoverDowntime = failover === null ? promotion : eitherDown(failover.metrics, promotion);
     components[node.index] = { ...failureComponentOf(node.node.id, units), failover: null };
-    components.push({
-      ...failureComponentOf(node.node.id, failoverDowntime),
-      failover: {
-        node: node.index,
-        unavailabilityFromContainers: failoverDowntimeOf(containerFailures).unavailability,
-      },
-    });
+    components.push({ ...failureComponentOf(node.node.id, failoverDowntime), failover: { node: node.index } });
   }
   return components;
 }

@@ -39,7 +39,7 @@ export function storeReports(
     const impact = instanceFailureAt(compiled, node, replication, replicas, rates.records[node.index] ?? 0);
     const oneLost = { ...impact, ...checkObjectives(impact, objectives) };
     const allLost = data && totalFailureAt(node, data, objectives);
-    return { node: node.node.id, isWaitedFor, ...replication.behavior, oneLost, allLost };
+    return { node: node.node.id, ...replication.behavior, oneLost, allLost };
   });
 }
 
