@@ -114,6 +114,7 @@ proposal "Add cache" {
   "undecided.line.txt":
     "users 5k/s -> api gateway -> Search service, Order service\nOrder service -> redis, postgres, stripe",
   "overloaded.line.txt": "users reads 900/s -> api x1 100 rps each",
+  "two-limits.line.txt": "users reads 900/s -> api x1 100 rps each -> backend x1 500 rps each",
   "backlog.line.txt": "users writes 100/s -> api -> queue -> worker x1 10 rps each",
   "unread.line.txt": "users 5k/sek -> api\nadmins 5/s",
   "managed.line.txt": "users writes 3k/s -> api -> kinesis (1 shard) -> worker",
