@@ -104,7 +104,7 @@ describe("stored designs", () => {
 
   test("derives marked values again, and keeps unmarked ones", () => {
     expect(reopen("mysql", {}, mysql)).toEqual({ productId: "mysql" });
-    expect(reopen("mysql", mysql, {})).toEqual(mysql);
+    expect(reopen("mysql", mysql, {})).toEqual({ ...mysql, productId: "mysql", writeWork: 1 });
   });
 
   test("keeps the guesses that go with a configured capacity", () => {

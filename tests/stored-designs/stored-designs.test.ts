@@ -23,14 +23,10 @@ describe("frozen design files from earlier releases", () => {
     if (!read.ok) throw new Error(JSON.stringify(read.problem, null, 2));
     const printed = printDesignFile(read.value);
     expect(readDesignFile(printed, kindDirectory)).toEqual(read);
-    // The upgrade changes no value in these files.
-    const withoutChecksums = (text: string) =>
-      JSON.parse(text, (key, value) => (key === "guessChecksum" ? undefined : value));
-    expect(withoutChecksums(printed)).toEqual({
-      name: "Untitled design",
-      ...withoutChecksums(textOf(name)),
-      version: 2,
-    });
+    // The upgrade adds checksums, and drops a guessed timeout. It changes nothing else in these files.
+    const changedKeys = ["guessChecksum", "visibilityTimeoutMs"];
+    const parse = (text: string) => JSON.parse(text, (key, value) => (changedKeys.includes(key) ? undefined : value));
+    expect(parse(printed)).toEqual({ name: "Untitled design", ...parse(textOf(name)), version: 2 });
   });
 
   test("a stored proposal applies", () => {

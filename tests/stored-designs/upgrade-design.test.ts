@@ -113,13 +113,12 @@ test("a guessed visibility timeout goes, and a typed one stays", () => {
 });
 
 test.each([
-  [1, "PayPal", 50, undefined],
-  [1, "PayPal", 60, 60],
-  [1, "Bank", 50, 50],
-  [2, "PayPal", 50, 50],
-])("in format %i, %s with a limit of %i/s is analyzed with %s", (version, name, rateLimitPerSecond, expected) => {
-  const node = { id: "db", name, kind: "payment-provider", settings: { latencyMs: 800, rateLimitPerSecond } };
-  expect(settingsOf(withCurrentProducts(read(version, { nodes: [node] })))?.["rateLimitPerSecond"]).toBe(expected);
+  [1, 50, { rateLimitPerSecond: "preset" }],
+  [1, 60, undefined],
+  [2, 50, undefined],
+])("in format %i, a limit of %i/s on the PayPal preset has the guesses %j", (version, rateLimitPerSecond, guessed) => {
+  const node = { id: "db", kind: "payment-provider", settings: { latencyMs: 800, rateLimitPerSecond } };
+  expect(withCurrentProducts(read(version, { nodes: [node] })).nodes.get("db")).toEqual({ ...node, guessed });
 });
 
 test.each([

@@ -7,7 +7,6 @@ import { filterKeys, type UnknownRecord } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type Product, speedSettings } from "./deployment/product.ts";
 import type { ComponentKind } from "./kind.ts";
-import { productName } from "./product-name.ts";
 
 /** Limits that presets wrote, although their vendors publish none, by preset ID. */
 const inventedLimits: Readonly<Record<string, Settings>> = {
@@ -34,18 +33,15 @@ function dropGuessedTimeout(node: DesignNode): DesignNode {
   return { ...node, settings: omit(node.settings ?? {}, key), guessed: omit(node.guessed ?? {}, key) };
 }
 
-/**
- * As a guess about the product, the limit follows the current preset, and so can't fail a design. Under another name,
- * the user may have typed it.
- */
+/** As a guess, a rate limit is an estimate that can't fail a design, and a capacity is no limit. */
 function markInventedLimit({ presets }: ComponentKind, node: DesignNode): DesignNode {
   const entered = userSettings(node);
-  const [limit] = presets.flatMap(({ id, title, settings }) => {
-    const invented = node.name?.includes(productName(title)) ? inventedLimits[id] : undefined;
+  const [limit] = presets.flatMap(({ id, settings }) => {
+    const invented = inventedLimits[id];
     return invented && hasValues(entered, { ...settings, ...invented }) ? invented : [];
   });
   if (limit === undefined) return node;
-  const marks = Object.fromEntries(Object.keys(limit).map((key) => [key, "product"]));
+  const marks = Object.fromEntries(Object.keys(limit).map((key) => [key, "preset"]));
   return { ...node, guessed: { ...node.guessed, ...marks } };
 }
 

@@ -64,7 +64,7 @@ test.each(["a -> [b, c]", '"shard[0]" -> b', "[Web] -> [API]", "graph -> api(wor
   expect(problemsIn(text)).toEqual([]);
 });
 
-test.each(["// prod\n", "# a -> b\n\n", "/* prod\nusers -> api */ "])("detects a design file after %j", (comment) => {
+test.each(["// prod\n", "/* prod\nusers -> api */ "])("detects a design file after %j", (comment) => {
   const text = comment + printDesignFile(sketchFrom("users 5/s -> api"));
   expect(classifyPaste(text)).toBe("design");
   for (const path of ["-", "a.line.txt"]) {

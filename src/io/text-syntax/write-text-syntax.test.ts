@@ -86,7 +86,7 @@ describe("a text export", () => {
       settings: { calls: { browse: 3, buy: 0 }, timeoutMs: 2000 },
       guessed: { calls: "path" },
     });
-    expect(writeTextSyntax(design)).toBe(shop);
+    expect(writeTextSyntax(design)).toBe(shop.replace("{\n", "{\n  - format version: 2\n"));
   });
 
   test.each(["-", "shop.txt", "shop.line.txt"])("keeps a design without inference, in the file %s", (name) => {
@@ -200,6 +200,8 @@ describe("text copied from the canvas", () => {
 
   test("has the explicit values and every type", () => {
     expect(copied).toBe(`design "Shop" {
+  - format version: 2
+
   API (service, x4)
   Orders DB (relational database)
 

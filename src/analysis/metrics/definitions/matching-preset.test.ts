@@ -43,7 +43,7 @@ test("presetOf doesn't mistake an edited preset for a smaller one with an equal 
   const provider = kindOf("notification-provider");
   const fcm = provider.presets.find(({ title }) => title.startsWith("Firebase"))?.settings as Settings;
   const edited = presetOf({ id: "n", kind: provider.id, settings: { ...fcm, rateLimitPerSecond: 500 } }, provider);
-  expect(edited?.id).toBe("notification-provider/firebase-cloud-messaging");
+  expect(edited).toBeNull();
 });
 
 test("the on-demand preset doesn't describe a provisioned table", () => {

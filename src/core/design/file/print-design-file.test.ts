@@ -17,7 +17,7 @@ describe("printDesignFile", () => {
     expect(text).toMatchInlineSnapshot(`
       "{
         "format": "plimsoll",
-        "version": 1,
+        "version": 2,
         "name": "Test",
         "journeys": [
           { "id": "client", "source": "client", "ratePerSecond": 100 }
