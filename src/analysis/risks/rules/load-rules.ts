@@ -38,7 +38,7 @@ function rejectsNoticeably(node: NodeReport): boolean {
 }
 
 /** Excludes intentional rejections: unauthorized requests, blocked attacks, and users over their quota. */
-export function withoutIntendedRejections({ compiled }: PreparedAnalysis, node: NodeReport): NodeReport {
+function withoutIntendedRejections({ compiled }: PreparedAnalysis, node: NodeReport): NodeReport {
   const settings = compiled.resolved.nodeById.get(node.id)?.settings;
   const ratio = settings?.["unauthorizedRatio"] ?? settings?.["blockedRatio"] ?? 0;
   const overQuota = sumBy(node.quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
