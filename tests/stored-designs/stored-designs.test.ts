@@ -24,7 +24,7 @@ describe("frozen design files from earlier releases", () => {
     const printed = printDesignFile(read.value);
     expect(readDesignFile(printed, kindDirectory)).toEqual(read);
     // The upgrade adds checksums, and drops a guessed timeout. It changes nothing else in these files.
-    const changedKeys = ["guessChecksum", "visibilityTimeoutMs"];
+    const changedKeys = ["guessChecksums", "visibilityTimeoutMs"];
     const parse = (text: string) => JSON.parse(text, (key, value) => (changedKeys.includes(key) ? undefined : value));
     expect(parse(printed)).toEqual({ name: "Untitled design", ...parse(textOf(name)), version: 2 });
   });

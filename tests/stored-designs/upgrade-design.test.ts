@@ -122,12 +122,16 @@ test.each([
 });
 
 test.each([
-  [1, "decision-2", ["Plan B"]],
-  [1, "use-redis", []],
-  [2, "decision-2", []],
-])("in format %i, the decision %s has copies of %j", (version, id, names) => {
-  const decisions = [{ id, date: "2027-01-03", alternatives: [{ title: "Plan B" }] }];
-  expect(listCopiedProposals(read(version, { decisions }))).toEqual(names);
+  [1, { id: "decision-12" }, true],
+  [1, { id: "decision-2.g3" }, true],
+  [1, { status: "superseded", text: "Added later" }, true],
+  [1, { id: "decision-1" }, false],
+  [1, { id: "decision-002" }, false],
+  [1, { date: "March" }, false],
+  [2, {}, false],
+])("in format %i, a decision with %j has copies of proposals: %s", (version, fields, hasCopies) => {
+  const decisions = [{ id: "decision", date: "2027-01-03", alternatives: [{ title: "Plan B" }], ...fields }];
+  expect(listCopiedProposals(read(version, { decisions }))).toEqual(hasCopies ? ["Plan B"] : []);
 });
 
 test("a newer format is rejected in a file and in text", () => {

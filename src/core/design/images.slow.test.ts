@@ -89,7 +89,7 @@ describe("design file with images", () => {
     const read = readDesignFile(text, testKinds);
     expect(read).toEqual({ ok: true, value: withImages });
     expect(printDesignFile(withImages)).toBe(text);
-    expect(JSON.parse(text).version).toBe(1);
+    expect(JSON.parse(text).version).toBe(2);
   });
 
   test.each([

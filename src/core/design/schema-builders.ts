@@ -167,6 +167,8 @@ export const rulesByName = v.pipe(
   v.maxEntries(maxGuesses, `at most ${maxGuesses} keys`),
 );
 
+export const guessChecksums = listOf(idSchema, maxGuesses);
+
 const rangeRule = "two numbers [low, high] with low ≤ high";
 
 function isRange(value: unknown): value is SettingRange {

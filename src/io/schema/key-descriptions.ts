@@ -89,7 +89,10 @@ const measurementDescriptions = (table: string) => ({
 function describeInference(table: TraitTable): Readonly<Record<string, string>> {
   return Object.fromEntries([
     [`${table}.guessed`, guessed],
-    [`${table}.guessChecksum`, "Checksums of the guesses, which Plimsoll writes. A guess that you edit becomes yours."],
+    [
+      `${table}.guessChecksums`,
+      "Checksums of the guesses, which Plimsoll writes. A guess that you edit becomes yours.",
+    ],
     [`${table}.traits`, "Facts that risks, plans, and interviews use. Default: guessed from the name."],
     ...traitIds[table].map((id) => [`${table}.traits.${id}`, `${traitTexts[id].meaning}.`]),
   ]);

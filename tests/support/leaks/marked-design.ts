@@ -179,14 +179,13 @@ function addDecisions(author: DesignAuthor): void {
   const { session, idOf } = author;
   author.newId("decision", wordFor("decision", "decisions.title"));
   author.fill("decisions", "decision");
-  // Release 1.1 copied the other proposals into a decision that has a date and a generated ID.
   const copy = {
     title: wordFor("copied proposal", "decisions.alternatives.title"),
     text: wordFor("copied proposal", "decisions.alternatives.text"),
   };
   author.newId("old decision", "decision");
   const title = wordFor("old decision", "decisions.title");
-  author.set("decisions", "old decision", { title, date: "2026-11-02", alternatives: [copy] });
+  author.set("decisions", "old decision", { title, date: "2026-11-02", alternatives: [copy], listsProposals: true });
   for (const owner of ["billing", "api"]) {
     run(session, acceptFinding, {
       finding: { rule: "spof", at: [idOf(owner)] },

@@ -9,7 +9,7 @@ import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { canonicalize } from "./canonical.ts";
 import { currentVersion } from "./format-version.ts";
-import { withGuessChecksum } from "./guess-checksum.ts";
+import { withGuessChecksums } from "./guess-checksums.ts";
 import { printJson } from "./print-json.ts";
 
 /** The root object and its tables always span multiple lines. A record wraps only if it doesn't fit on one line. */
@@ -22,9 +22,9 @@ const expandedLevels = 2;
 export function printDesignFile(design: Design): string {
   const checked = {
     ...design,
-    journeys: mapValues(design.journeys, withGuessChecksum),
-    nodes: mapValues(design.nodes, withGuessChecksum),
-    edges: mapValues(design.edges, withGuessChecksum),
+    journeys: mapValues(design.journeys, withGuessChecksums),
+    nodes: mapValues(design.nodes, withGuessChecksums),
+    edges: mapValues(design.edges, withGuessChecksums),
   };
   return printJson(designToValue(checked), expandedLevels);
 }

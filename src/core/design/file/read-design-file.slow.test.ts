@@ -36,16 +36,20 @@ describe("reports each error's position, cause, and expected value", () => {
       '{ "format": "excalidraw", "version": 1 }',
       `1:13 $.format shape | "format" is the string "excalidraw". | the string "plimsoll"`,
     ],
-    ["a missing version", '{ "format": "plimsoll" }', `1:1 $.version shape | "version" is missing. | the number 1`],
+    [
+      "a missing version",
+      '{ "format": "plimsoll" }',
+      `1:1 $.version shape | "version" is missing. | an integer from 1 to 2`,
+    ],
     [
       "a newer version",
       '{ "format": "plimsoll",\n  "version": 7, "shape": "unknown" }',
-      "2:14 $.version unsupported-version | File version 7 requires a newer release of Plimsoll. | version 1 or earlier",
+      "2:14 $.version unsupported-version | File version 7 requires a newer release of Plimsoll. | version 2 or earlier",
     ],
     [
       "a non-numeric version",
       '{ "format": "plimsoll", "version": "one" }',
-      `1:36 $.version shape | "version" is the string "one". | the number 1`,
+      `1:36 $.version shape | "version" is the string "one". | an integer from 1 to 2`,
     ],
     [
       "a missing comma",

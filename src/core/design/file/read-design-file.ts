@@ -15,7 +15,7 @@ import { cardStyleField } from "../style/style.ts";
 import { textField } from "../text/stored-text.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape, checkValueLimits } from "./check-shape.ts";
-import { confirmEditedGuesses } from "./guess-checksum.ts";
+import { confirmEditedGuesses } from "./guess-checksums.ts";
 import { toFileProblem } from "./newer-release.ts";
 import { normalizeDesign } from "./normalize-design.ts";
 import { parseJsonText, type TextLimits } from "./parse-json-text.ts";

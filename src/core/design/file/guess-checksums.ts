@@ -6,24 +6,23 @@ import type { JsonValue } from "../document.ts";
 import { confirmGuesses, type Guessable, guessedValues } from "../guesses.ts";
 import { canonicalize } from "./canonical.ts";
 
-interface GuessChecksum {
-  readonly guessChecksum?: string;
+interface GuessChecksums {
+  readonly guessChecksums?: readonly string[];
 }
 
 /** Six hexadecimal digits miss one edit in 16 million. */
 const digitCount = 6;
 
-export function withGuessChecksum<Item extends Guessable>(record: Item): Item & GuessChecksum {
+export function withGuessChecksums<Item extends Guessable>(record: Item): Item & GuessChecksums {
   const checksums = Object.entries(guessedValues(record)).map(checksumOf);
-  return checksums.length === 0 ? record : { ...record, guessChecksum: checksums.sort().join(" ") };
+  return checksums.length === 0 ? record : { ...record, guessChecksums: checksums.sort() };
 }
 
 /** Confirms the guesses that were edited since the file was written, and removes the checksum. */
-export function confirmEditedGuesses<Item extends Guessable>(stored: Item & GuessChecksum): Item {
-  if (stored.guessChecksum === undefined) return stored;
-  const { guessChecksum, ...record } = stored;
-  const written = guessChecksum.split(" ");
-  const edited = Object.entries(guessedValues(stored)).filter((guess) => !written.includes(checksumOf(guess)));
+export function confirmEditedGuesses<Item extends Guessable>(stored: Item & GuessChecksums): Item {
+  if (stored.guessChecksums === undefined) return stored;
+  const { guessChecksums, ...record } = stored;
+  const edited = Object.entries(guessedValues(stored)).filter((guess) => !guessChecksums.includes(checksumOf(guess)));
   // A value that was deleted is guessed again.
   const keys = edited.flatMap(([key, value]) => (value === null ? [] : key));
   return confirmGuesses(record as unknown as Item, keys);
