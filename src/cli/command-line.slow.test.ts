@@ -26,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function shop(targetMs: number) {
   return {
     format: "plimsoll",
-    version: 1,
+    version: 2,
     name: "Shop \u001b[31m\u009b31m",
     journeys: [{ id: "buy", source: "user", ratePerSecond: 100, latencyTargets: [{ percentile: 99, ms: targetMs }] }],
     nodes: [
