@@ -1,5 +1,5 @@
 import { type Inflate, Unzlib, zlibSync } from "fflate";
-import { sumBy } from "#src/core/util/collections.ts";
+import { concatBytes } from "#src/core/util/concat-bytes.ts";
 import { decodeFileText } from "./decode-file-text.ts";
 import { generator } from "./embedded-design.ts";
 
@@ -24,7 +24,7 @@ export function tagPng(png: Uint8Array, designFile: string | null): Uint8Array {
   const afterHeader = 8 + 12 + 13;
   const software = chunkOf("tEXt", new TextEncoder().encode(`Software\0${generator}`));
   const added = designFile === null ? [software] : [software, designChunkOf(designFile)];
-  return joinBytes([png.subarray(0, afterHeader), ...added, png.subarray(afterHeader)]);
+  return concatBytes([png.subarray(0, afterHeader), ...added, png.subarray(afterHeader)]);
 }
 
 function designChunkOf(designFile: string): Uint8Array {
@@ -32,7 +32,7 @@ function designChunkOf(designFile: string): Uint8Array {
   // Chunk layout: keyword, NUL, compression flag, compression method (zlib), empty language tag and translated keyword
   // (one NUL each), and text.
   const header = new TextEncoder().encode(`${keyword}\0\x01\0\0\0`);
-  return chunkOf("iTXt", joinBytes([header, text]));
+  return chunkOf("iTXt", concatBytes([header, text]));
 }
 
 /** Extracts the design file from a PNG. Returns null if it's missing or corrupt. */
@@ -90,17 +90,7 @@ export function decompress(
   } catch {
     return null;
   }
-  return isDone && total <= maxBytes ? joinBytes(chunks) : null;
-}
-
-function joinBytes(chunks: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(sumBy(chunks, ({ length }) => length));
-  let offset = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return bytes;
+  return isDone && total <= maxBytes ? concatBytes(chunks) : null;
 }
 
 function chunkOf(type: string, data: Uint8Array): Uint8Array {

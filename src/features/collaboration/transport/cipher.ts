@@ -1,5 +1,5 @@
 import { fromBase64, toBase64Url } from "#src/core/util/base64.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { concatBytes } from "#src/core/util/concat-bytes.ts";
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -12,16 +12,6 @@ export const utf8 = (text: string): Bytes => new TextEncoder().encode(text);
 /** Derives an ID from a secret. Must match the relay's implementation. */
 export async function idOfSecret(secret: string): Promise<string> {
   return toBase64Url(new Uint8Array(await crypto.subtle.digest("SHA-256", utf8(secret)), 0, 16));
-}
-
-export function concatBytes(chunks: readonly Uint8Array[]): Bytes {
-  const result = new Uint8Array(sumBy(chunks, ({ length }) => length));
-  let offset = 0;
-  for (const chunk of chunks) {
-    result.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return result;
 }
 
 /**

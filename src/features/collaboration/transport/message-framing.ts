@@ -1,5 +1,6 @@
+import { concatBytes } from "#src/core/util/concat-bytes.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
-import { type Bytes, type Cipher, concatBytes, utf8 } from "./cipher.ts";
+import { type Bytes, type Cipher, utf8 } from "./cipher.ts";
 
 /*
  * A batch is one or more messages, each a line of JSON: `[channel, message]`. Batches are sent as encrypted chunks.
