@@ -2,6 +2,7 @@
 import { act } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { setShareExtra, sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { buildProposalDiagram } from "#src/io/report/report-diagram.ts";
@@ -11,7 +12,6 @@ import { markdownOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { compareForReport } from "./compare-for-report.ts";
 import { sharedReportContext } from "./report-context.ts";
-import { waitForState } from "./wait-for-state.ts";
 
 test("a report compares the shared proposals at the slider's load, whether or not one is open", async () => {
   const design = sketchFrom(

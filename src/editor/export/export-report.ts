@@ -5,6 +5,7 @@ import { withDesignName } from "#src/core/design/names.ts";
 import { formatLocalDate } from "#src/core/util/format-local-date.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
@@ -23,7 +24,6 @@ import type { ClipboardExport, ExportMessage } from "./export-files.ts";
 import { listUnfinishedAnalyses, sharedReportContext, startTopActions, waitForReport } from "./report-context.ts";
 import { invalidDesignMessage } from "./require-report.ts";
 import { waitForAnalysis } from "./wait-for-analysis.ts";
-import { waitForState } from "./wait-for-state.ts";
 
 /** Maximum wait for a download's results. Any longer, and the download would appear to have failed. */
 const maxDownloadWaitMs = 12_000;

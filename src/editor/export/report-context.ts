@@ -12,6 +12,7 @@ import { currentResult, queryFor } from "#src/editor/session/background-analyses
 import type { BackgroundAnalysisQuery } from "#src/editor/session/ports.ts";
 import { proposalState } from "#src/editor/session/proposal-state.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { loadLogos, shownLogos } from "#src/editor/shared/components/use-logo.ts";
 import { sharedDesign } from "#src/editor/shared/shared-design.ts";
 import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
@@ -20,7 +21,6 @@ import { scalingBlockerSlice, scalingPlanSlice } from "#src/editor/ui-store/scal
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 import { scalingOmission } from "#src/io/report/sections/scaling.ts";
-import { waitForState } from "./wait-for-state.ts";
 
 /**
  * Collects the report inputs, including likely ranges and failure analysis that match the current revision and load.

@@ -1,8 +1,8 @@
 import { analysisStatusOf } from "#src/editor/session/analysis-status.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { withExportProgress } from "#src/editor/ui-store/export-wait.ts";
-import { waitForState } from "./wait-for-state.ts";
 
 const hasEnded = (state: SessionState): boolean => analysisStatusOf(state) !== "computing";
 

@@ -8,12 +8,10 @@ export async function withTimeout<Value>(
   operation: PromiseLike<Value>,
   onTimeout: () => Value,
 ): Promise<Value> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const limit = new Promise((resolve) => {
-    timer = setTimeout(resolve, limitMs);
-  });
+  const limit = Promise.withResolvers<void>();
+  const timer = setTimeout(limit.resolve, limitMs);
   try {
-    return await Promise.race([operation, limit.then(onTimeout)]);
+    return await Promise.race([operation, limit.promise.then(onTimeout)]);
   } finally {
     clearTimeout(timer);
   }

@@ -12,14 +12,8 @@ export function createWriterLock(locks: LockManager | undefined): WriterLock {
     acquire(designId, takeOver) {
       if (locks === undefined) return Promise.resolve({ release: () => {}, lost: new Promise<void>(() => {}) });
       return new Promise<LockHandle | null>((resolve, reject) => {
-        let release: () => void = () => {};
-        let signalLockLost: () => void = () => {};
-        const released = new Promise<void>((done) => {
-          release = done;
-        });
-        const lost = new Promise<void>((done) => {
-          signalLockLost = done;
-        });
+        const { promise: released, resolve: release } = Promise.withResolvers<void>();
+        const { promise: lost, resolve: signalLockLost } = Promise.withResolvers<void>();
         let isHeld = false;
         locks
           .request(`plimsoll-design:${designId}`, takeOver ? { steal: true } : { ifAvailable: true }, (lock) => {

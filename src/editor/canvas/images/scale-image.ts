@@ -124,30 +124,18 @@ export async function shrinkImage(image: DecodedImage, from: ScaledImage, maxByt
 }
 
 interface Raster {
-  readonly context: OffscreenCanvasRenderingContext2D | CanvasRenderingContext2D;
+  readonly context: OffscreenCanvasRenderingContext2D;
   readonly encode: (type: string, quality?: number) => Promise<Blob>;
 }
 
 /** Draws an image on a canvas and returns an asynchronous encoder for it. */
 function rasterize({ source }: DecodedImage, { width, height }: Size): Raster {
-  const canvas =
-    typeof OffscreenCanvas === "undefined"
-      ? Object.assign(document.createElement("canvas"), { width, height })
-      : new OffscreenCanvas(width, height);
-  const context = canvas.getContext("2d") as Raster["context"] | null;
+  const canvas = new OffscreenCanvas(width, height);
+  const context = canvas.getContext("2d");
   if (context === null) throw new Error("The browser couldn't allocate a canvas for the image.");
   context.imageSmoothingQuality = "high";
   context.drawImage(source, 0, 0, width, height);
-  const encode = (type: string, quality?: number) =>
-    "convertToBlob" in canvas
-      ? canvas.convertToBlob({ type, ...definedFields({ quality }) })
-      : new Promise<Blob>((resolve, reject) => {
-          canvas.toBlob(
-            (blob) => (blob === null ? reject(new Error("The browser couldn't encode the image.")) : resolve(blob)),
-            type,
-            quality,
-          );
-        });
+  const encode = (type: string, quality?: number) => canvas.convertToBlob({ type, ...definedFields({ quality }) });
   return { context, encode };
 }
 

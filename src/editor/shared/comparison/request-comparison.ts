@@ -1,6 +1,7 @@
 import type { OptionComparison } from "#src/analysis/comparison/option-comparison.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { chosenProposalsSlice, comparedIds, proposalQuery } from "./comparison-query.ts";
 
@@ -18,7 +19,7 @@ export function requestComparison(session: Session, candidates?: readonly string
   return request;
 }
 
-function runComparison(session: Session, candidates: readonly string[] | undefined): Promise<OptionComparison> {
+async function runComparison(session: Session, candidates: readonly string[] | undefined): Promise<OptionComparison> {
   const state = session.getState();
   const proposals = new Map([...state.stored.proposals].filter(([id]) => candidates?.includes(id) ?? true));
   const ids = comparedIds({ ...state.stored, proposals }, state.proposalId, uiStore(session).get(chosenProposalsSlice));
@@ -27,18 +28,10 @@ function runComparison(session: Session, candidates: readonly string[] | undefin
     return result !== null && sameJson(result.question, query) ? result.value : undefined;
   }
   const known = resultOf(state);
-  if (known !== undefined) return Promise.resolve(known);
+  if (known !== undefined) return known;
   session.startBackgroundAnalysis(query);
-  return new Promise((resolve, reject) => {
-    function check(latest: SessionState): void {
-      const { progress, failure } = latest.exportedComparison;
-      if (progress !== null) return;
-      unsubscribe();
-      const comparison = resultOf(latest);
-      if (comparison !== undefined) resolve(comparison);
-      else reject(new Error(failure ?? "The comparison was canceled."));
-    }
-    const unsubscribe = session.store.subscribe(check);
-    check(session.getState());
-  });
+  const ended = await waitForState(session, ({ exportedComparison }) => exportedComparison.progress === null);
+  const comparison = resultOf(ended);
+  if (comparison === undefined) throw new Error(ended.exportedComparison.failure ?? "The comparison was canceled.");
+  return comparison;
 }

@@ -1,4 +1,4 @@
-import type { Session, SessionState } from "#src/editor/session/session.ts";
+import type { Session, SessionState } from "./session.ts";
 
 /** Resolves with the first state that meets the condition. */
 export function waitForState({ store }: Session, predicate: (state: SessionState) => boolean): Promise<SessionState> {
