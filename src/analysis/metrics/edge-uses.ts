@@ -23,11 +23,11 @@ export interface EdgeUse {
 
 const reached = new WeakMap<Design, Map<string, ReadonlySet<string>>>();
 
-/** Returns the IDs of the components that a journey's calls reach, including the start. */
-export function reachedBy(design: Design, journeyId: string, startId?: string): ReadonlySet<string> {
-  const start = startId ?? design.journeys.get(journeyId)?.source ?? "";
-  const byStart = reached.getOrInsertComputed(design, () => new Map());
-  return byStart.getOrInsertComputed(`${journeyId} ${start}`, () =>
+/** Returns the IDs of the components that a journey's calls reach, including its source. */
+export function reachedBy(design: Design, journeyId: string): ReadonlySet<string> {
+  const start = design.journeys.get(journeyId)?.source ?? "";
+  const byJourney = reached.getOrInsertComputed(design, () => new Map());
+  return byJourney.getOrInsertComputed(journeyId, () =>
     reachableFrom([start], (id) =>
       journeyCallsOf(design, catalog, journeyId, id).flatMap(({ edge }) => design.edges.get(edge)?.target ?? []),
     ),

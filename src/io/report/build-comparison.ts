@@ -64,7 +64,7 @@ export function buildProposalComparison(
   writtenOn: string,
 ): ReportDocument {
   const title = `${name}: proposals`;
-  const blocks = comparisons.flatMap((comparison) => comparisonBlocks(comparison, { level: 2 }));
+  const blocks = comparisons.flatMap(comparisonBlocks);
   return { title, writtenOn, blocks: [heading(1, title, "top"), ...blocks] };
 }
 

@@ -138,8 +138,6 @@ function withFootprint({ analysis }: Baseline, event: FailureEvent, consequence:
 /** Omits a pair only if its impact equals that of its failures alone. */
 function listCandidates({ analysis }: Baseline, events: readonly ToleratedFailure[]): Candidate[] {
   const { design, nodeById } = analysis.compiled.resolved;
-  const intersects = (one: ReadonlySet<string>, other: ReadonlySet<string>): boolean =>
-    [...one].some((id) => other.has(id));
   const includes = ({ outage: outer }: FailureEvent, { outage: inner }: FailureEvent): boolean => {
     const node = nodeById.get(inner.target)?.node;
     return outer.scope !== "instance" && node !== undefined && isTargetedBy(design, node, outer.target);
@@ -148,10 +146,12 @@ function listCandidates({ analysis }: Baseline, events: readonly ToleratedFailur
     ...(first.twice === undefined ? [] : [{ ...first.twice, stressesOneComponent: true }]),
     ...events
       .slice(index + 1)
-      .filter((second) => intersects(first.reach, second.reach) && !includes(first, second) && !includes(second, first))
+      .filter(
+        (second) => !first.reach.isDisjointFrom(second.reach) && !includes(first, second) && !includes(second, first),
+      )
       .map((second) => ({
         ...overlapOf(first, second),
-        stressesOneComponent: intersects(first.stressed, second.stressed),
+        stressesOneComponent: !first.stressed.isDisjointFrom(second.stressed),
       }))
       .filter(({ failuresPerHour }) => failuresPerHour > 0),
   ]);

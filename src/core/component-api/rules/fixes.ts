@@ -3,7 +3,7 @@ import { clusterSize } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { sum, type UnknownRecord } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
-import { formatExactly, formatUnits } from "../captions.ts";
+import { formatUnits } from "../captions.ts";
 import { replicationFactsOf } from "../deployment/replication-table.ts";
 import { shardsIn } from "../sharding.ts";
 import type { Finding } from "./failure-rule.ts";
@@ -100,10 +100,9 @@ export function standbysForAllKeys(
 }
 
 /** Formats the count that a fix sets: "3 instances", or "at least 3 instances" for a minimum. */
-export function formatInstanceSettings({ instances, minInstances }: Settings, omitsPlural = false): string {
+export function formatInstanceSettings({ instances, minInstances }: Settings): string {
   const count = Number(minInstances ?? instances);
-  const amount = omitsPlural && count !== 1 ? formatExactly(count) : formatUnits(count, "instance");
-  return `${minInstances ? "at least " : ""}${amount}`;
+  return `${minInstances ? "at least " : ""}${formatUnits(count, "instance")}`;
 }
 
 /** Returns a fix that adds a second instance, a replica, a standby, or a majority to a node without redundancy. */

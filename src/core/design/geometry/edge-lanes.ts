@@ -1,4 +1,4 @@
-import { appendTo, maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
+import { maxOf, minOf, sumBy } from "#src/core/util/collections.ts";
 import type { Axis } from "./box-sides.ts";
 import { clearBorders, clearOverlaps } from "./clear-overlaps.ts";
 import {
@@ -88,8 +88,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
       if (reached === undefined || segment.high > reached.high) furthest = index;
     }
   }
-  const bundles = new Map<number, MovableSegment[]>();
-  for (const [index, segment] of segments.entries()) appendTo(bundles, rootOf(index), segment);
+  const bundles = Map.groupBy(segments, (_, index) => rootOf(index));
   return [...bundles.values()].filter((bundle) => bundle.length > 1);
 }
 

@@ -17,15 +17,10 @@ const TOLERANCE = 1e-13;
 /**
  * Computes the failures that don't depend on load: `reject` steps, plus the retries and fallbacks that they cause.
  * Assumes unlimited capacity, so the result can be used to compute offered load.
- * @param known outcomes with more rejections to start from, which are updated in place
  */
-export function staticOutcomes(
-  model: AnalysisModel,
-  graph: RoutineGraph,
-  known?: OutcomeProbabilities,
-): OutcomeProbabilities {
-  const outcomes = known ?? idealOutcomes(model);
-  const isIdeal = known === undefined && !model.calls.some(({ delivery }) => delivery?.overrun);
+export function staticOutcomes(model: AnalysisModel, graph: RoutineGraph): OutcomeProbabilities {
+  const outcomes = idealOutcomes(model);
+  const isIdeal = !model.calls.some(({ delivery }) => delivery?.overrun);
   if (isIdeal && !model.routines.some((routine) => hasRejectStep(routine.program))) return outcomes;
   const callsTo: number[][] = model.routines.map(() => []);
   model.calls.forEach((call, index) => {

@@ -20,21 +20,13 @@ import type {
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, caption, heading, list, type RichCell, slugify, strong, table, text } from "../document.ts";
 
-interface BlockOptions {
-  /** The level of each option's heading. */
-  readonly level?: 2 | 3;
-  /** Limits the details below the table to one option. */
-  readonly optionId?: string | undefined;
-}
-
 /** Shows a comparison's table, and then each option's headline, reasons, changes, and risks. */
-export function comparisonBlocks(comparison: OptionComparison, { level = 3, optionId }: BlockOptions = {}): Blocks {
-  const options = comparison.options.filter(({ id }) => id === (optionId ?? id));
+export function comparisonBlocks(comparison: OptionComparison): Blocks {
   return [
     ...comparisonTable(comparison),
     ...caption(...comparison.notes, describeOmittedRows(comparison)),
-    ...options.flatMap((option) => [
-      heading(level, option.name, slugify(`option ${option.name}`)),
+    ...comparison.options.flatMap((option) => [
+      heading(2, option.name, slugify(`option ${option.name}`)),
       ...optionVerdict(option),
       ...optionDetails(option),
     ]),
