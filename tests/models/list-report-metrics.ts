@@ -12,7 +12,6 @@ import { edgeResourceMetrics, edgeResourceUsage } from "#src/analysis/metrics/de
 import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/analysis/metrics/definitions/growth-metrics.ts";
 import { imbalanceMetrics } from "#src/analysis/metrics/definitions/imbalance-metrics.ts";
-import { improvementMetrics } from "#src/analysis/metrics/definitions/improvement-metrics.ts";
 import { journeyMetrics } from "#src/analysis/metrics/definitions/journey-metrics.ts";
 import type { DisplayMetric } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { nodeMetrics, workloadMetrics } from "#src/analysis/metrics/definitions/node-metrics.ts";
@@ -77,7 +76,6 @@ export function listReportMetrics(report: SolverReport): readonly BoundMetric[] 
       ...(system.id === null ? [] : bindMetrics("outages", outageMetrics, system, { id: system.id })),
       ...system.cutSets.flatMap((set, cutSet) => bindMetrics("cut-set", cutSetMetrics, set, { id: system.id, cutSet })),
     ]),
-    ...outages.improvements.flatMap((row) => bindMetrics("improvement", improvementMetrics, row, { id: row.node })),
     ...journeys.flatMap(bindJourneyMetrics),
     ...nodes.flatMap(bindNodeMetrics),
     ...nodes.flatMap(({ id, priorities = [], quotas = [] }) => [

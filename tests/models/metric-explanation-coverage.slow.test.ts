@@ -12,7 +12,6 @@ import { leavesOf, type MetricPath, nonNullPaths, withUniqueNumbers } from "./re
 
 /** Report numbers that aren't metrics, such as inputs and identifiers, with the reason for each. */
 const nonMetrics = {
-  version: "the format version",
   load: "the requested load",
   limitDigits: "display precision",
   "cost.digits": "display precision",
@@ -87,7 +86,7 @@ const ignoredPaths = [
   // No view links these numbers to an explanation.
   /^edges\[\]\.primaryDemandPerSecond$/,
   /\.cutSets\[\]\.(copies\[\]\.)?probability$/,
-  /\.closed\.throughputPerSecond/,
+  /^outages\.improvements\[\]\.(downtimeSavedMinutesPerYear|monthlyCost)$/,
   /^nodes\[\]\.(offeredUtilization|unclippedUtilization|(completed|requests)PerSecond|cache\.readsPerSecond)$/,
   /\.rateLimit\.(askedPerSecond|waitMs\.p99|mostAtOnce\.windowMs)$/,
   /^cost\.lines\[\]\.(quantity|monthlyCost)$|\.missProbability$/,

@@ -70,20 +70,20 @@ export function findReportViolations(report: SolverReport): readonly string[] {
  * For a fixed number of users, checks that throughput is within its upper bound and every user is thinking or waiting.
  */
 function closedJourneyViolations(journey: SolverJourney): readonly string[] {
-  const { id, closed, latencyMs, errorRate } = journey;
+  const { id, closed, latencyMs, errorRate, offeredPerSecond } = journey;
   if (closed === null || errorRate === null) return [];
-  const { users, thinkTimeMs, throughputPerSecond, bounds } = closed;
+  const { users, thinkTimeMs, bounds } = closed;
   const upperBound = bounds?.maxPerSecond ?? Number.POSITIVE_INFINITY;
   const cycleMs = thinkTimeMs + (latencyMs.mean ?? Number.NaN);
   return [
     // Failed requests finish sooner, so the bounds apply only if there are no errors.
     ...unless(
-      errorRate > 0 || throughputPerSecond <= upperBound * (1 + TOLERANCE),
-      `${id}: ${throughputPerSecond}/s is above the bound ${upperBound}`,
+      errorRate > 0 || offeredPerSecond <= upperBound * (1 + TOLERANCE),
+      `${id}: ${offeredPerSecond}/s is above the bound ${upperBound}`,
     ),
     ...unless(
-      errorRate > 0 || !(cycleMs > 1e-2) || isClose((throughputPerSecond * cycleMs) / 1000, users, users),
-      `${id}: ${users} users, but Little's law gives ${(throughputPerSecond * cycleMs) / 1000}`,
+      errorRate > 0 || !(cycleMs > 1e-2) || isClose((offeredPerSecond * cycleMs) / 1000, users, users),
+      `${id}: ${users} users, but Little's law gives ${(offeredPerSecond * cycleMs) / 1000}`,
     ),
   ];
 }

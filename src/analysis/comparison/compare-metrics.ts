@@ -95,7 +95,6 @@ function compare(
   const digits = Math.max(tileDigits(before, metric, from), tileDigits(after, metric, to));
   return {
     id,
-    metric,
     name: metricHeadingOf(metric),
     note: null,
     ...labels,

@@ -1,4 +1,3 @@
-import type { MetricReference } from "#src/analysis/metrics/definitions/explain-metric.ts";
 import { formatAmount, type MetricUnit } from "#src/analysis/metrics/definitions/metric-definition.ts";
 import { formatNumber, formatPercent, NO_VALUE, roundDurationMs } from "#src/core/util/format.ts";
 import { roundRateDown } from "#src/core/util/format-limit.ts";
@@ -14,16 +13,12 @@ export interface ComparedValue {
 
 export interface MetricComparison {
   readonly id: string;
-  /** Identifies the metric in either design, so that the UI can explain it. */
-  readonly metric: MetricReference;
   /** The row label, such as "Max throughput" or "Browse seats". */
   readonly name: string;
   /** A note next to the metric's name, such as the percentile or the bottleneck. */
   readonly note: string | null;
   readonly before: ComparedValue;
   readonly after: ComparedValue;
-  /** Significant digits of both values. */
-  readonly digits: number;
   /** For example, "39 ms faster". A dash if either value is missing. */
   readonly difference: string;
   readonly verdict: "better" | "worse" | "same" | "unknown";
@@ -74,11 +69,10 @@ export function compareValues(
   to: number | string,
   unit: MetricUnit,
   minDigits = estimateDigits,
-): Pick<MetricComparison, "before" | "after" | "digits" | "difference" | "verdict"> {
+): Pick<MetricComparison, "before" | "after" | "difference" | "verdict"> {
   const withDigits = (digits: number) => ({
     before: toComparedValue(from, unit, digits),
     after: toComparedValue(to, unit, digits),
-    digits,
   });
   if (typeof from === "string" || typeof to === "string")
     return { ...withDigits(minDigits), difference: NO_VALUE, verdict: "unknown" };

@@ -312,8 +312,6 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   const { sizingLoad } = compiled.resolved.design;
   const withScaling = isPending ? analysis.knownScaling() : analysis.withScaling();
   const metrics: Omit<SolverReport, "outages" | "data" | "risks"> = {
-    format: "plimsoll-analysis",
-    version: 1,
     load: solution.load,
     ...(sizingLoad !== undefined && dependsOnSizingLoad(compiled) && { sizingLoad }),
     ...(!solution.isConverged && { isUnsolved: true as const }),

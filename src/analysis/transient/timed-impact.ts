@@ -46,8 +46,7 @@ interface FleetCounts {
 
 export interface TimedResult {
   readonly impact: TimedImpact;
-  readonly today: Variant;
-  /** The starting point: `today`, with its overloads fixed if the question is an outage. */
+  /** The starting point: the current design, with its overloads fixed if the question is an outage. */
   readonly normal: Variant;
   /** The stage that does the most harm, as a steady state after scaling and failover. */
   readonly settled: Variant;
@@ -193,7 +192,6 @@ export function* timedImpact(
   const lost = new Map(stages.flatMap((stage) => stage.lost ?? []).map(({ node, count }) => [node, count]));
   return succeed({
     impact,
-    today,
     normal,
     settled,
     log: run.log,

@@ -32,7 +32,7 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
     const variant = initial && outage?.scope === "zone" ? afterFailovers(deployed, catalog, initial, outage) : initial;
     if (variant === null) return;
     const { nodes, edges } = variant.report();
-    stressed.push({ loss: outage, load, lost: [...variant.compiled.state.down], figures: { nodes, edges } });
+    stressed.push({ loss: outage, lost: [...variant.compiled.state.down], figures: { nodes, edges } });
   };
   const limit = roundDown(analysis.loadLimit()?.load ?? 0);
   if (limit > whatIf.load) add(limit, null);

@@ -36,7 +36,6 @@ import { soleFailureRates, withRankedLosses } from "./sole-failure-rates.ts";
 /** Node and edge metrics at the design's load limit or during one outage. */
 export interface StressedState {
   readonly loss: Outage | null;
-  readonly load: number;
   readonly lost: readonly string[];
   readonly figures: Pick<AnalysisReport, "nodes" | "edges">;
 }

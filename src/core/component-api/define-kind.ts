@@ -153,7 +153,6 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     tags: definition.tags ?? [],
     summary: definition.summary,
     keywords: unique([...definition.keywords, ...namesOfKind(definition.id)]),
-    version: 1,
     balancesTargets: definition.balancesTargets === true,
     isContainer: definition.role === "container",
     wash: definition.wash ?? 3,

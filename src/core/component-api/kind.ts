@@ -337,7 +337,6 @@ export interface ComponentKind extends TraitGetters<unknown>, KindDescription {
   /** Search keywords: those in the type's definition, followed by its names from `names/`. */
   readonly keywords: readonly string[];
   readonly tags: readonly KindTag[];
-  readonly version: number;
   readonly isContainer: boolean;
   readonly balancesTargets: boolean;
   readonly wash: 1 | 2 | 3;

@@ -32,8 +32,6 @@ type MeanAndP99 = Pick<Percentiles, "mean" | "p99">;
 
 /** Analysis results, keyed by design IDs. */
 export interface AnalysisReport {
-  readonly format: "plimsoll-analysis";
-  readonly version: 1;
   readonly load: number;
   /** The load that auto-sized counts are for. Absent if it's peak load. */
   readonly sizingLoad?: number;

@@ -4,8 +4,6 @@ import type { ClosedBounds } from "#src/core/engine/closed-network/throughput-bo
 export interface ClosedJourneyReport {
   readonly users: number;
   readonly thinkTimeMs: number;
-  /** Requests per second, including failed ones: users / (pause between requests + response time). */
-  readonly throughputPerSecond: number;
   /** They apply if no request fails. Null if a request might never end. */
   readonly bounds: ClosedBounds | null;
 }

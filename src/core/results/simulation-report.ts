@@ -90,11 +90,6 @@ export interface CollapseReport {
 export interface WarmUpReport {
   /** Simulated time before measurement starts. */
   readonly seconds: number;
-  /**
-   * How the warm-up ended. `found`: metrics stabilized, according to the MSER-5 test. `not-settled`: they never did.
-   * `none`: conditions vary over time, so the run is measured from the start.
-   */
-  readonly how: "found" | "not-settled" | "stated" | "none";
   /** A one-sentence description of the warm-up. */
   readonly inWords: string;
 }

@@ -95,7 +95,8 @@ function simulator() {
 test("a run streams each point and trace once", async () => {
   const run = simulator().start({ seconds: 300 });
   const report = await run.report();
-  expect(report).toMatchObject({ replications: 1, seconds: 300, warmUp: { how: "none" } });
+  expect(report).toMatchObject({ replications: 1, seconds: 300 });
+  expect(report.warmUp.inWords).toMatch(/^None\./);
   expect(run.updates().length).toBeGreaterThan(3);
   const points = run.updates().flatMap((update) => update.points);
   expect(points.length).toBeGreaterThan(100);

@@ -16,7 +16,6 @@ export const invalidKind: KindFolder = {
     summary: "no sentence",
     keywords: [],
     tags: [],
-    version: 1,
     isContainer: false,
     balancesTargets: false,
     wash: 3,

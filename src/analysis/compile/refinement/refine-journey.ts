@@ -42,7 +42,6 @@ export type RefinedJourney = Pick<
   | "answeredRatio"
   | "latencyMs"
   | "targets"
-  | "closed"
   | "exactness"
 >;
 
@@ -109,7 +108,6 @@ export function refineJourney(journey: SolverJourney, sample: JourneySample): Re
       const actualMs = level === null ? null : at(level, analyticMs);
       return { percentile, ms, actualMs, met: actualMs !== null && actualMs <= ms };
     }),
-    closed: journey.closed && { ...journey.closed, throughputPerSecond: offeredPerSecond },
     exactness: simulatedAccuracy(sample.reason, halfWidth),
   };
 }

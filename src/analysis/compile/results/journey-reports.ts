@@ -80,7 +80,7 @@ export function journeyReporter(
       errorRate: solution.isConverged ? journey.errorRate : null,
       latencyMs,
       ...outages,
-      closed: closedReport(entry, journey, index, solution.load, loadIndependent),
+      closed: closedReport(entry, index, solution.load, loadIndependent),
       maxPerSecond: limit === null ? null : (loadIndependent.ratePerSecond[index] ?? 0) * limit.load,
       bottleneck: limit === null ? null : nodeId(limit.node),
       syncNodes: loadIndependent.syncNodesOfJourney[index] ?? [],
@@ -144,7 +144,6 @@ function pathReports(
 
 function closedReport(
   { closed }: JourneyEntry,
-  { offeredPerSecond }: JourneyResult,
   index: number,
   load: number,
   loadIndependent: LoadIndependent,
@@ -154,7 +153,6 @@ function closedReport(
   return {
     users: users * load,
     thinkTimeMs,
-    throughputPerSecond: offeredPerSecond,
     bounds: loadIndependent.boundsOfUsers(index, load),
   };
 }

@@ -106,25 +106,22 @@ function warmUpReport(plan: SimulationPlan, outcome: WarmUpOutcome): WarmUpRepor
     case "found":
       return {
         seconds,
-        how,
         inWords: `${length}, excluded from the results. The system reached steady state after ${formatDurationMs(outcome.cutMs)}.`,
       };
     case "not-settled":
       return {
         seconds,
-        how,
         inWords: `No steady state was detected within ${length}. The system may need a longer run, or may never stabilize.`,
       };
     case "stated":
       return {
         seconds,
-        how,
         inWords: isTransient(plan)
           ? `${length}, as configured. Scenario times are relative to the start of the run.`
           : `${length}, as configured.`,
       };
     case "none":
-      return { seconds, how, inWords: "None. Time-varying runs are measured from the start." };
+      return { seconds, inWords: "None. Time-varying runs are measured from the start." };
   }
 }
 

@@ -29,7 +29,6 @@ import { edgeResourceMetrics, edgeResourceUsage } from "./edge-resource-metrics.
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { growthLimitMetrics, growthMetrics, volumeMetrics } from "./growth-metrics.ts";
 import { imbalanceMetrics } from "./imbalance-metrics.ts";
-import { improvementMetrics } from "./improvement-metrics.ts";
 import { journeyMetrics } from "./journey-metrics.ts";
 import {
   byDefinition,
@@ -149,7 +148,6 @@ const families = {
   backlog: family(backlogMetrics, nodeSubject, (report, key) => findNode(report, key)?.backlog),
   "peak-backlog": family(peakBacklogMetrics, nodeSubject, (report, key) => findNode(report, key)?.peakBacklog),
   cache: family(cacheMetrics, nodeSubject, (report, key) => findNode(report, key)?.cache),
-  improvement: family(improvementMetrics, nodeSubject, ({ outages }, { id }) => byNode(outages.improvements, id)),
   autoscaling: family(autoscalingMetrics, nodeSubject, ({ data }, { id }) => byNode(data.autoscaling, id)),
   store: family(dataStoreMetrics, nodeSubject, ({ data }, { id }) => byNode(data.stores, id)),
   sharding: family(shardingMetrics, nodeSubject, ({ data }, { id }) => byNode(data.sharding, id)),

@@ -84,9 +84,8 @@ export interface BreakerResult {
   readonly accuracy: Accuracy;
 }
 
-/** The effect of one proxy's passive ejection. `edge` and `node` are those of its busiest target. */
+/** The effect of one proxy's passive ejection. `node` is its busiest target. */
 export interface EjectionResult {
-  readonly edge: number;
   readonly node: number;
   readonly calls: readonly number[];
   readonly durationMs: number;

@@ -55,7 +55,6 @@ interface SystemOptions {
 
 /** The system is too large to analyze exactly, so its unavailability has only bounds. */
 export interface DiagramTooLarge {
-  readonly code: "too-large";
   readonly unavailability: ProbabilityRange;
 }
 
@@ -132,7 +131,7 @@ export class SystemFailures {
       }
     }
     const down = metrics.map(({ unavailability }) => unavailability);
-    return fail({ code: "too-large", unavailability: probabilityBounds(faults, down) });
+    return fail({ unavailability: probabilityBounds(faults, down) });
   }
 
   /** Mean outage duration: unavailability divided by failure rate. Null if the system never fails or is never up. */

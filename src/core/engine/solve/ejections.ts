@@ -113,7 +113,6 @@ function estimateUpstream(
   });
   return {
     ...estimate,
-    edge,
     node: target.node,
     calls: calls.map(({ index }) => index),
     durationMs: ejection.durationMs,

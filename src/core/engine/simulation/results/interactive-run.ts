@@ -41,15 +41,9 @@ export class InteractiveRun {
     return this.engine.visits > MAX_VISITS;
   }
 
-  get progress(): RunProgress {
+  get progress(): Pick<RunProgress, "events" | "timeMs"> {
     const { events, timeMs } = this.engine;
-    return {
-      isMeasuring: this.isMeasuring,
-      done: Math.min(1, timeMs / this.endMs),
-      timeMs,
-      events,
-      expectedEvents: timeMs === 0 ? 0 : (events * this.endMs) / timeMs,
-    };
+    return { events, timeMs };
   }
 
   /**

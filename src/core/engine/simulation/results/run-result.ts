@@ -3,7 +3,6 @@ import type { JourneyRecord, ReplicationRecord, StationRecord } from "../replica
 import type { WarmUpOutcome } from "./run-phases.ts";
 
 export interface RunProgress {
-  readonly isMeasuring: boolean;
   /** The completed fraction of the maximum run length, from 0 to 1. It never decreases. */
   readonly done: number;
   /** The simulated time, averaged over the replications. */

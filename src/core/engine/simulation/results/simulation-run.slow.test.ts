@@ -171,13 +171,11 @@ describe("InteractiveRun", () => {
     for (let timeMs = 16; !run.isAtEnd; timeMs += 16) while (!run.advance(timeMs, 50));
     expect(run.timeMs).toBe(10_000);
     expect(run.result.records).toEqual(resultOf({ ...plan, warmUpMs: 0 }, 1).records);
-    expect(run.progress).toMatchObject({ done: 1, isMeasuring: true });
   });
 
   it("measures from the configured warm-up, and can stop at any time", () => {
     const run = new InteractiveRun({ ...plan, warmUpMs: 2000 });
     while (!run.advance(1000, 1000));
-    expect(run.progress.isMeasuring).toBe(false);
     while (!run.advance(5000, 1000));
     const { warmUp, records } = run.result;
     expect(warmUp).toEqual({ how: "stated", warmUpMs: 2000 });

@@ -31,10 +31,9 @@ export class SimulationRun {
 
   get progress(): RunProgress {
     const { events, simulatedMs } = this.replications;
-    const { current, warmUp, minTotalMs, maxTotalMs } = this.phases;
+    const { current, minTotalMs, maxTotalMs } = this.phases;
     const timeMs = simulatedMs / this.count;
     return {
-      isMeasuring: warmUp !== null && timeMs > warmUp.warmUpMs,
       done: current === null ? 1 : Math.min(1, timeMs / maxTotalMs),
       timeMs,
       events,
