@@ -1,6 +1,6 @@
 import { formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 
-export const formatExactly = (count: number): string => formatNumber(count, { digits: 7 });
+const formatExactly = (count: number): string => formatNumber(count, { digits: 7 });
 
 /** Formats a count with its noun: "1 broker", "1,024 shards". */
 export function formatUnits(count: number, noun: string, plural = `${noun}s`): string {
