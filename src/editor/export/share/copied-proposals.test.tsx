@@ -6,10 +6,11 @@ import { withLayout } from "#src/analysis/appearance/with-layout.ts";
 import { acceptProposal, removeProposal } from "#src/analysis/proposals/proposal-commands.ts";
 import type { Decision, Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { listCopiedProposals, withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
+import { withoutCopiedProposals } from "#src/core/design/proposals/copied-proposals.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { valueOrNull } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { waitForState } from "#src/editor/session/wait-for-state.ts";
 import { loadLogos } from "#src/editor/shared/components/use-logo.ts";
 import { embeddedDesignFile, setShareExtra } from "#src/editor/shared/shared-design.ts";
 import { formats } from "#src/io/formats/formats.ts";
@@ -21,7 +22,6 @@ import { click } from "#tests/support/dom/user.ts";
 import { markdownOf } from "#tests/support/io/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { sharedReportContext } from "../report-context.ts";
-import { waitForState } from "../wait-for-state.ts";
 import { ProposalOptions } from "./proposal-options.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
 
@@ -34,15 +34,21 @@ proposal "Replace the billing vendor" {
 const secret = /billing vendor|Confidential/;
 const accepted = applyCommand(withLayout(sketchFrom(text)), acceptProposal, { id: "plain", date: "2027-01-04" });
 
-/** As release 1.1 stored it. */
 const copying: Decision = {
   id: "decision",
   title: "Plain",
   status: "accepted",
   date: "2027-01-04",
   alternatives: [{ title: "Replace the billing vendor", text: "Confidential until March." }],
+  listsProposals: true,
 };
-const written: Decision = { ...copying, id: "one-db", title: "One database", alternatives: [{ title: "Use shards" }] };
+const written: Decision = {
+  id: "one-db",
+  status: "accepted",
+  date: "2027-01-04",
+  title: "One database",
+  alternatives: [{ title: "Use shards" }],
+};
 const older: Design = { ...accepted, decisions: indexById([copying, written]) };
 const olderWithoutProposals = applyCommand(older, removeProposal, { id: "replace-the-billing-vendor" });
 
@@ -63,8 +69,8 @@ function reportBlocks(session: Session, isFull: boolean) {
 
 test.each([
   ["after accepting another", accepted],
-  ["that release 1.1 copied", older],
-  ["that release 1.1 copied, and that was deleted", olderWithoutProposals],
+  ["that a decision lists", older],
+  ["that a decision lists, and that was deleted", olderWithoutProposals],
 ])("a proposal %s leaves only with Include proposals", async (_, design) => {
   const session = await openOptions(design);
   await screen.findByText("No proposals are included.");
@@ -97,18 +103,6 @@ test.each(["draw.io", "Excalidraw"])("an export to %s has no copied proposal", a
   await click("switch", "Include editable design");
   await expect.poll(previewText).toContain("Use shards");
   expect(previewText()).not.toMatch(secret);
-});
-
-test.each([
-  [{ id: "decision-12" }, true],
-  [{ id: "decision-2.g3" }, true],
-  [{ status: "superseded", text: "Added later" }, true],
-  [{ id: "decision-1" }, false],
-  [{ id: "decision-002" }, false],
-  [{ date: "March" }, false],
-])("a decision with %j has copies: %s", (fields, hasCopies) => {
-  const design = { ...accepted, decisions: indexById([{ ...copying, ...fields }]) };
-  expect(listCopiedProposals(design).length > 0).toBe(hasCopies);
 });
 
 test("copies are also removed from a proposal that adds the decision", () => {
