@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
 import { inferTraffic } from "#src/analysis/inference/infer-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { upgradeRecord } from "#src/core/design/file/upgrade-design.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { present } from "./design-reports.ts";
 
@@ -19,7 +21,7 @@ test.each([
 test("keeps a saved PgBouncer that was guessed to be a shard router", () => {
   const design = sketch("users 100/s -> api -> maxscale -> postgres");
   const router = present([...design.nodes.values()].find(({ kind }) => kind === "shard-router"));
-  const saved = { ...router, name: "PgBouncer", product: "PgBouncer" };
+  const saved = upgradeRecord("nodes", { ...router, name: "PgBouncer" }, { version: 1, kinds: kindDirectory });
   const inferred = inferTraffic({ ...design, nodes: new Map(design.nodes).set(saved.id, saved) }).nodes.get(saved.id);
   expect(inferred).toMatchObject({ kind: "shard-router", settings: router.settings });
 });

@@ -46,7 +46,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
   }));
 
   // A design can state a product's speed in full, as the definition's rows do.
-  const statedRows = [...presets, ...definition.presets];
+  const fullRows = [...presets, ...definition.presets];
 
   // Settings objects are immutable and are read many times per analysis, so cache them by identity.
   const parsedByIdentity = new WeakMap<object, v.InferOutput<Schema>>();
@@ -80,7 +80,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
         .concat(unrecognized.map((field) => invalidValue([field.name], field, input[field.name])));
       let read = v.safeParse(definition.settings, settings);
       if (read.issues?.some(({ type, path }) => type === "raw_check" && path?.[0].key === "latencyMs"))
-        read = v.safeParse(definition.settings, { ...settings, ...fitConcurrency(input, statedRows) });
+        read = v.safeParse(definition.settings, { ...settings, ...fitConcurrency(input, fullRows) });
       if (!read.success) {
         const errors = read.issues.map((issue) => toSettingError(issue, fields));
         // An invalid value can also invalidate those derived from it.

@@ -2,7 +2,7 @@
 
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
-import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { filterKeys, type UnknownRecord } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type Product, speedSettings } from "./deployment/product.ts";
@@ -22,8 +22,17 @@ const inventedLimits: Readonly<Record<string, Settings>> = {
 
 export function upgradeComponent(kind: ComponentKind, stored: DesignNode): DesignNode {
   if (kind.check(stored.settings).length > 0) return stored;
-  const node = markInventedLimit(kind, dropGuessedTimeout(stored));
+  const node = markInventedLimit(kind, dropGuessedTimeout(keepPoolerType(stored)));
   return selectCopiedProduct(kind, node);
+}
+
+const poolerName = /pool|bouncer|proxy|pgcat|odyssey|hyperdrive|supavisor/i;
+
+/** A name such as "PgBouncer" once gave a shard router. Guessing its type again would add a pool, and change results. */
+function keepPoolerType(node: DesignNode): DesignNode {
+  const { kind, name, product, settings = {} } = node;
+  const isPooler = kind === "shard-router" && !("keyPlacement" in settings) && poolerName.test(`${name} ${product}`);
+  return isPooler ? confirmGuesses(node, ["kind"]) : node;
 }
 
 /** The analysis takes a queue's default visibility timeout from its product. A stored one counts as the user's. */
@@ -38,7 +47,7 @@ function markInventedLimit({ presets }: ComponentKind, node: DesignNode): Design
   const entered = userSettings(node);
   const [limit] = presets.flatMap(({ id, settings }) => {
     const invented = inventedLimits[id];
-    return invented && hasValues(entered, { ...settings, ...invented }) ? invented : [];
+    return invented && hasValues(entered, { ...settings, ...invented }) ? [invented] : [];
   });
   if (limit === undefined) return node;
   const marks = Object.fromEntries(Object.keys(limit).map((key) => [key, "preset"]));

@@ -71,11 +71,9 @@ function routedKind({ record, listed, incoming }: SketchNode): string | null {
   return isRouted && record.guessed?.["kind"] === "name" && roleOf(record.kind) !== "server" ? record.kind : null;
 }
 
-export function namedKind({ kind: stored, name = "", product = "", settings, guessed }: DesignNode): string | null {
+export function namedKind({ kind: stored, name = "", product = "", guessed }: DesignNode): string | null {
   // The product stands in for a name without a type, so that Redis stays a cache if it's renamed to "Sessions".
   const kind = parseName(name).kind ?? parseName(product).kind ?? (guessed?.["kind"] === "former-name" ? stored : null);
-  // Saved designs have poolers that were guessed to be shard routers. A pool would change their results.
-  if (kind === "connection-pooler" && stored === "shard-router" && !settings?.["keyPlacement"]) return stored;
   return kind === null || kindDirectory.isContainer(kind) ? null : kind;
 }
 
