@@ -72,7 +72,13 @@ export interface Analysis {
     readonly monthlyTotal: number | null;
     readonly isLowerBound: boolean;
     /** The billed items of components and connections. `monthlyCost` is null if a price or size is unknown. */
-    readonly lines: readonly Readonly<{ of: "node" | "edge"; id: string; monthlyCost: number | null }>[];
+    readonly lines: readonly Readonly<{
+      of: "node" | "edge";
+      id: string;
+      /** The billed resource, such as "machine-cpu". Null for a cost that the design sets. */
+      resource: string | null;
+      monthlyCost: number | null;
+    }>[];
     /** The vendors that are billed from other price lists, such as "aws" or "neutral". Absent if there are none. */
     readonly substitutes?: readonly Readonly<{
       vendor: string;

@@ -111,7 +111,7 @@ function costJson({ monthlyTotal, isLowerBound, lines, substitutes, notes }: Cos
   return {
     monthlyTotal,
     isLowerBound,
-    lines: lines.map(({ of, id, monthlyCost }) => ({ of, id, monthlyCost })),
+    lines: lines.map(({ of, id, resource, monthlyCost }) => ({ of, id, resource, monthlyCost })),
     ...definedFields({ substitutes, notes }),
   };
 }
