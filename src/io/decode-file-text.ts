@@ -13,6 +13,6 @@ export function decodeFileText(bytes: Uint8Array): string | null {
 
 /** The error for a file that `decodeFileText` rejects. */
 export function describeUndecodable(subject = "The file"): Problem {
-  const expected = "a text file. If it has another encoding, save it as UTF-8";
+  const expected = "that encoding. Open the file in a text editor, and save it as UTF-8";
   return { code: "syntax", path: "$", message: `${subject} isn't UTF-8 text.`, expected };
 }

@@ -177,8 +177,9 @@ function describeSyntaxError(
   const separator = describeNumberSeparator(text, offset);
   if (separator !== null) return { ...separator, isRecoverable: false };
   const found = offset >= text.length ? "end of input" : quote(text.slice(offset, offset + Math.max(1, length)));
-  const details = { message: `Unexpected ${found}.`, expected: describeExpected(text, error, offset) };
-  return { details, isRecoverable: error === parseError.commaExpected };
+  const lacksComma = error === parseError.commaExpected;
+  const message = lacksComma ? "A comma is missing." : `Unexpected ${found}.`;
+  return { details: { message, expected: describeExpected(text, error, offset) }, isRecoverable: lacksComma };
 }
 
 function describeExpected(text: string, error: number, offset: number): string {

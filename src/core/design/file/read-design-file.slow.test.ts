@@ -54,7 +54,7 @@ describe("reports each error's position, cause, and expected value", () => {
     [
       "a missing comma",
       '{ "format": "plimsoll"\n "version": 1 }',
-      `2:2 $.version syntax | Unexpected "\\"version\\"". | a comma between entries`,
+      `2:2 $.version syntax | A comma is missing. | a comma between entries`,
     ],
     [
       "NaN as a number",
@@ -64,7 +64,7 @@ describe("reports each error's position, cause, and expected value", () => {
     [
       "a leading zero",
       file('"requirements": { "peakFactor": 03 }'),
-      `2:36 $.requirements.peakFactor syntax | Unexpected "3". | a comma between entries`,
+      `2:36 $.requirements.peakFactor syntax | A comma is missing. | a comma between entries`,
     ],
     ...[
       ["100,000", "a thousands separator", "100000"],
