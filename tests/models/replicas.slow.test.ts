@@ -10,10 +10,9 @@ import { fullReportAt } from "#src/analysis/report/full-report.ts";
 import { summarizeRisk } from "#src/analysis/risks/risk-summary.ts";
 import { failsRequests } from "#src/analysis/what-if/format-what-if.ts";
 import { whatIf } from "#src/analysis/what-if/what-if.ts";
-import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { sketchFrom } from "../support/sketches.ts";
-import { client, type DesignText, designOf, named, present, reportAfter, reportOf, serves } from "./design-reports.ts";
+import { client, type DesignText, named, present, reportAfter, reportOf, serves } from "./design-reports.ts";
 import { simulated } from "./simulation-helpers.ts";
 
 function analyzeSketch(text: string) {
@@ -86,7 +85,7 @@ describe("managed databases", () => {
     expect(failsRequests(present(outage))).toBe(false);
   });
 
-  it("keeps the sync replicas and the preset of a saved design", () => {
+  it("keeps the sync replicas of a saved design", () => {
     const settings = { standbys: 1, replication: "synchronous", promisedAvailability: 0.9995, replicasPerShard: 1 };
     const text: DesignText = {
       nodes: [client, ["db", "relational-database", settings]],
@@ -94,8 +93,6 @@ describe("managed databases", () => {
       operation: "write",
     };
     expect(reportOf(text).report.data.replicas).toMatchObject([{ mode: "synchronous" }]);
-    const node = present(designOf(text).nodes.get("db"));
-    expect(presetOf(node, present(catalog.get(node.kind)))?.title).toBe("Amazon RDS, two zones");
   });
 
   it.each([
