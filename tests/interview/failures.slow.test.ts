@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis } from "#src/analysis/compile/analyze.ts";
 import { hasZones } from "#src/analysis/what-if/format-what-if.ts";
-import type { Consequence } from "#src/analysis/what-if/outage-impact-types.ts";
-import { whatIf } from "#src/api/api.ts";
+import { whatIf } from "#src/analysis/what-if/what-if.ts";
+import { unwrapOrThrow } from "#src/api/design-error.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sharesOf } from "#src/core/engine/model/journey-outcome.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -37,18 +38,17 @@ test.each(impacts)("always predicting %s scores at most 35 percent", (impact) =>
   expect(right.length / authored.length).toBeLessThanOrEqual(0.35);
 });
 
-/** Asks the library's `whatIf` for the outage table, with an event as a saved scenario, and reads its outcome. */
+/** Asks `whatIf` for the outage table, with an event as a saved scenario, and reads its outcome. */
 function outcomeInWhatIf(analyzed: AnalyzedDesign, { curveball, prediction }: PreparedCurveball): Impact {
   const effects = prediction?.supposed ?? [];
   // A managed service has no instance to fail.
   if (effects.length === 0) return "nothing";
   const scenarios = [{ id: curveball.id, effects }];
   const design = analyzed.sketch === null ? analyzed.design : scaleStateless(analyzed.design, effects);
-  const file = JSON.parse(printDesignFile({ ...design, scenarios: indexById(scenarios) }));
+  const prepared = unwrapOrThrow(prepareAnalysis({ ...design, scenarios: indexById(scenarios) }, catalog));
   // Zones and scenarios come first.
   const first = scenarios.length + (hasZones(analyzed.design) ? 6 : 0);
-  // The published type lists only some of the fields.
-  const consequences: readonly Consequence[] = JSON.parse(JSON.stringify(whatIf(file, { first }).consequences));
+  const { consequences } = whatIf(prepared, catalog, { load: 1, first });
   const row = consequences.find(({ loss }) => sameJson(loss.effects, effects)) ?? expect.unreachable();
   const path = pathsOf(analyzed).find(({ journey }) => journey === prediction?.about.at(-1)) ?? expect.unreachable();
   const isOwn = ({ id }: { id: string }): boolean => id === path.journey;
