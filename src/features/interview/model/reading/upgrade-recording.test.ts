@@ -20,10 +20,10 @@ import { assessScope } from "../steps/assess-scope.ts";
 import { readQuestion } from "./read-question.ts";
 import { readRecording } from "./read-recording.ts";
 
-const [shortLinks, pastebin] = [
-  new URL("../../../../../tests/stored-designs/v1-short-links.plimsoll-interview.json", import.meta.url),
-  new URL("../../../../../tests/stored-designs/v2-pastebin.plimsoll-interview.json", import.meta.url),
-].map((file) => JSON.parse(readFileSync(file, "utf8")));
+const storedFolder = new URL("../../../../../tests/stored-designs/", import.meta.url);
+const readStored = (name: string) => JSON.parse(readFileSync(new URL(name, storedFolder), "utf8"));
+const shortLinks = readStored("v1-short-links.plimsoll-interview.json");
+const pastebin = readStored("v2-pastebin.plimsoll-interview.json");
 
 function read(file: object): Recording {
   const result = readRecording(JSON.stringify(file));
